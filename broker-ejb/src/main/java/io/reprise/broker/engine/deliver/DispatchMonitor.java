@@ -113,7 +113,7 @@ final class DispatchMonitor {
     }
 
     /**
-     * Whether a session may take something, were it there. Who failed at a message, and whoever comes after a consumer of an
+     * Whether a session may take something, were it there. Who failed at a message or gave it back, and whoever comes after a consumer of an
      * exclusive endpoint, waits until that message is back in its place: else the later ones would overtake it [spec 4.1, 4.3].
      */
     boolean mayTake(EngineSession session) {

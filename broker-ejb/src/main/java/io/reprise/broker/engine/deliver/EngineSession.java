@@ -310,7 +310,7 @@ final class EngineSession implements DeliverySession {
     }
 
     void returning(EngineDelivery delivery) {
-        handOver.returning(delivery, true);
+        handOver.returning(delivery, DeliveryFact.FAILED);
     }
 
     boolean isOvertaken(EngineDelivery delivery) {

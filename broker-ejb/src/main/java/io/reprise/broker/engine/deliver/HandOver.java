@@ -186,7 +186,7 @@ final class HandOver {
     /** A delivery that nobody has seen goes back to its place uncounted; its mark, if there is one, is taken back first. */
     void giveBack(EngineDelivery delivery) {
         if (delivery.isMarked()) {
-            returning(delivery, false);
+            returning(delivery, DeliveryFact.RETURNING);
             monitor.context().sink().takeBack(delivery);
         } else {
             giveBackUnseen(delivery);
@@ -211,13 +211,13 @@ final class HandOver {
      * A delivery's message is on its way back to its place, and what was sent ahead to its session goes back too, uncounted, since it
      * comes after it.
      *
-     * @param counts whether the attempt failed, or nobody has seen it
+     * @param why {@code FAILED} or {@code RETURNING}
      */
-    void returning(EngineDelivery delivery, boolean counts) {
+    void returning(EngineDelivery delivery, DeliveryFact why) {
         boolean nothingAhead;
         synchronized (monitor) {
             if (monitor.isCurrent(delivery)) {
-                monitor.places().returning(delivery, counts);
+                monitor.places().returning(delivery, why);
             }
             nothingAhead = monitor.places().buffers().isEmpty(delivery.session());
         }

@@ -194,9 +194,8 @@ final class MessagePlaces {
         assert facts.holds(delivery.msgId(), fact(delivery.msgId()));
     }
 
-    /** @param counts whether the attempt failed, or nobody has seen it */
-    void returning(EngineDelivery delivery, boolean counts) {
-        claims.returning(delivery, counts ? DeliveryFact.FAILED : DeliveryFact.RETURNING);
+    void returning(EngineDelivery delivery, DeliveryFact why) {
+        claims.returning(delivery, why);
         assert facts.holds(delivery.msgId(), fact(delivery.msgId()));
     }
 

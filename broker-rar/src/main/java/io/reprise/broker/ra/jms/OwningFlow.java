@@ -1,24 +1,20 @@
 package io.reprise.broker.ra.jms;
 
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.delivery.ForwardingFlow;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
-import io.reprise.broker.model.replay.ReplayRange;
-import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.vpn.MessageVpn;
-import java.util.Optional;
 
 /** The flow of a non-durable consumer: its endpoint goes with it, and what is not acknowledged by then. Thread-safe. */
-final class OwningFlow implements Flow {
-    private final Flow flow;
+final class OwningFlow extends ForwardingFlow {
     private final TemporaryEndpoint endpoint;
 
     private OwningFlow(Flow flow, TemporaryEndpoint endpoint) {
-        this.flow = flow;
+        super(flow);
         this.endpoint = endpoint;
     }
 
@@ -42,28 +38,8 @@ final class OwningFlow implements Flow {
     }
 
     @Override
-    public DeliverySession openSession() {
-        return flow.openSession();
-    }
-
-    @Override
-    public boolean isActive() {
-        return flow.isActive();
-    }
-
-    @Override
-    public Optional<ReplayRange> startReplay(String replayId, ReplayRequest request) {
-        return flow.startReplay(replayId, request);
-    }
-
-    @Override
-    public String endReason() {
-        return flow.endReason();
-    }
-
-    @Override
     public void close() {
-        flow.close();
+        super.close();
         endpoint.close();
     }
 }

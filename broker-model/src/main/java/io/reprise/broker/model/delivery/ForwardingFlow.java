@@ -1,0 +1,39 @@
+package io.reprise.broker.model.delivery;
+
+import io.reprise.broker.model.replay.ReplayRange;
+import io.reprise.broker.model.replay.ReplayRequest;
+import java.util.Optional;
+
+/** Hands every call on to another flow: for those that add something to one of them. As thread-safe as that flow. */
+public abstract class ForwardingFlow implements Flow {
+    private final Flow flow;
+
+    protected ForwardingFlow(Flow flow) {
+        this.flow = flow;
+    }
+
+    @Override
+    public DeliverySession openSession() {
+        return flow.openSession();
+    }
+
+    @Override
+    public boolean isActive() {
+        return flow.isActive();
+    }
+
+    @Override
+    public Optional<ReplayRange> startReplay(String replayId, ReplayRequest request) {
+        return flow.startReplay(replayId, request);
+    }
+
+    @Override
+    public String endReason() {
+        return flow.endReason();
+    }
+
+    @Override
+    public void close() {
+        flow.close();
+    }
+}
