@@ -20,16 +20,15 @@
     <campaign.rounds>3</campaign.rounds>
     <campaign.messages>1000</campaign.messages>
     <campaign.backlog>50000</campaign.backlog>
-    <campaign.startLimitMillis>5000</campaign.startLimitMillis>
     <campaign.logged>50000</campaign.logged>
-    <!-- The short form runs on any machine, busy ones too -->
     <campaign.seam>8000</campaign.seam>
     <campaign.seamStarts>12</campaign.seamStarts>
     <campaign.subjectMessages>400</campaign.subjectMessages>
     <campaign.mutations>3000</campaign.mutations>
     <campaign.queues>300</campaign.queues>
-    <campaign.openLimitMillis>120000</campaign.openLimitMillis>
-    <campaign.markLimitMillis>1000</campaign.markLimitMillis>
+    <bench.assertTimes>false</bench.assertTimes>
+    <!-- With several forks each class is a separate JUnit run, and Arquillian would start a server for each -->
+    <it.forks>1</it.forks>
     <reprise.ear>${project.basedir}/../broker-ear/target/broker-ear.ear</reprise.ear>
   </properties>
 
@@ -117,6 +116,11 @@
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>compile</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.reprise.broker</groupId>
+      <artifactId>broker-model</artifactId>
+      <type>test-jar</type>
     </dependency>
     <dependency>
       <groupId>org.jboss.narayana.jta</groupId>
@@ -232,23 +236,21 @@
           <!-- The test classes run against target/classes, not against the jar -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <argLine>${test.jvm.args} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
-          <trimStackTrace>false</trimStackTrace>
+          <forkCount>${it.forks}</forkCount>
           <systemPropertyVariables>
             <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
             <reprise.wildfly.home>${reprise.wildfly.home}</reprise.wildfly.home>
             <reprise.ear>${reprise.ear}</reprise.ear>
+            <bench.assertTimes>${bench.assertTimes}</bench.assertTimes>
             <campaign.rounds>${campaign.rounds}</campaign.rounds>
             <campaign.messages>${campaign.messages}</campaign.messages>
             <campaign.backlog>${campaign.backlog}</campaign.backlog>
-            <campaign.startLimitMillis>${campaign.startLimitMillis}</campaign.startLimitMillis>
             <campaign.logged>${campaign.logged}</campaign.logged>
             <campaign.seam>${campaign.seam}</campaign.seam>
             <campaign.seamStarts>${campaign.seamStarts}</campaign.seamStarts>
             <campaign.subjectMessages>${campaign.subjectMessages}</campaign.subjectMessages>
             <campaign.mutations>${campaign.mutations}</campaign.mutations>
             <campaign.queues>${campaign.queues}</campaign.queues>
-            <campaign.openLimitMillis>${campaign.openLimitMillis}</campaign.openLimitMillis>
-            <campaign.markLimitMillis>${campaign.markLimitMillis}</campaign.markLimitMillis>
           </systemPropertyVariables>
         </configuration>
         <executions>
@@ -266,21 +268,24 @@
 
   <profiles>
     <profile>
+      <id>system</id>
+      <properties>
+        <it.forks>${test.forks}</it.forks>
+      </properties>
+    </profile>
+    <profile>
       <!-- mvn -Pcampaign verify: see docs/campaigns.md -->
       <id>campaign</id>
       <properties>
         <campaign.rounds>30</campaign.rounds>
         <campaign.messages>2000</campaign.messages>
         <campaign.backlog>1000000</campaign.backlog>
-        <campaign.startLimitMillis>100</campaign.startLimitMillis>
         <campaign.logged>10000000</campaign.logged>
         <campaign.seam>400000</campaign.seam>
         <campaign.seamStarts>300</campaign.seamStarts>
         <campaign.subjectMessages>40000</campaign.subjectMessages>
         <campaign.mutations>50000</campaign.mutations>
         <campaign.queues>10000</campaign.queues>
-        <campaign.openLimitMillis>10000</campaign.openLimitMillis>
-        <campaign.markLimitMillis>50</campaign.markLimitMillis>
       </properties>
     </profile>
     <profile>
@@ -335,6 +340,12 @@
     <profile>
       <!-- mvn -Pbench verify: see docs/benchmarks.md -->
       <id>bench</id>
+      <properties>
+        <bench.assertTimes>true</bench.assertTimes>
+        <campaign.backlog>1000000</campaign.backlog>
+        <campaign.logged>1000000</campaign.logged>
+        <campaign.queues>10000</campaign.queues>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -7,9 +7,10 @@
     <configuration>
       <property name="jbossHome">${reprise.wildfly.home}</property>
       <!-- The directory and the ports are made up by ManagedServerSession, anew for each run -->
+      <property name="modulePath">${reprise.wildfly.home}/modules:${reprise.suite.base}/modules</property>
       <property name="serverConfig">standalone-full.xml</property>
-      <property name="jbossArguments">-Djboss.server.base.dir=${reprise.suite.base} -Djboss.http.port=${reprise.suite.http.port} -Djboss.management.http.port=${reprise.suite.management.port}</property>
-      <property name="javaVmArguments">-Xmx768m -Djava.net.preferIPv4Stack=true</property>
+      <property name="jbossArguments">-P=${reprise.suite.base}/configuration/reprise.properties -Djboss.server.base.dir=${reprise.suite.base} -Djboss.http.port=${reprise.suite.http.port} -Djboss.management.http.port=${reprise.suite.management.port}</property>
+      <property name="javaVmArguments">-Xms512m -Xmx1g -XX:MetaspaceSize=256m ${test.jit.args} -Djava.net.preferIPv4Stack=true</property>
       <property name="managementPort">${reprise.suite.management.port}</property>
       <property name="outputToConsole">false</property>
       <property name="startupTimeoutInSeconds">120</property>

@@ -1,6 +1,6 @@
 package io.reprise.broker.it;
 
-import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.suite.TestSchema;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointStatistics;
 import jakarta.jms.Connection;
@@ -26,7 +26,7 @@ abstract class EmbeddedFixture {
     /** Longer than any of these tests may take, in milliseconds: who waits so long has failed. */
     static final long LONG = 20_000;
 
-    static EmbeddedMariaDb database;
+    static TestSchema database;
     static EmbeddedBroker broker;
 
     Connection connection;
@@ -34,7 +34,7 @@ abstract class EmbeddedFixture {
 
     @BeforeAll
     static void startBroker() {
-        database = EmbeddedMariaDb.startTemporary();
+        database = TestSchema.create();
         broker = start();
     }
 
@@ -54,7 +54,6 @@ abstract class EmbeddedFixture {
         if (broker != null) {
             broker.close();
         }
-        database.close();
     }
 
     @BeforeEach

@@ -1,7 +1,7 @@
 package io.reprise.broker.it;
 
-import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.process.JavaProcess;
+import io.reprise.broker.it.suite.TestSchema;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -30,7 +30,7 @@ final class HoldingProcess {
     record Held(String queue, int mode) {}
 
     /** Runs one that halts inside the application's code. */
-    static void runUntilItHalts(EmbeddedMariaDb database, Held held) throws IOException, InterruptedException {
+    static void runUntilItHalts(TestSchema database, Held held) throws IOException, InterruptedException {
         try (JavaProcess process = start(database, "halt", List.of(held))) {
             if (process.exitStatus() != HALTED || !process.said().contains(HOLDS)) {
                 throw new AssertionError(String.join("\n", process.said()));
@@ -39,13 +39,13 @@ final class HoldingProcess {
     }
 
     /** Runs one that is killed while it holds them. */
-    static void runAndKill(EmbeddedMariaDb database, List<Held> held) throws IOException {
+    static void runAndKill(TestSchema database, List<Held> held) throws IOException {
         try (JavaProcess process = start(database, "hold", held)) {
             process.awaitLine(HOLDS);
         }
     }
 
-    private static JavaProcess start(EmbeddedMariaDb database, String ending, List<Held> held) throws IOException {
+    private static JavaProcess start(TestSchema database, String ending, List<Held> held) throws IOException {
         List<String> arguments =
                 new ArrayList<>(List.of(database.jdbcUrl(), database.user(), database.password(), ending));
         held.forEach(one -> arguments.addAll(List.of(one.queue(), Integer.toString(one.mode()))));

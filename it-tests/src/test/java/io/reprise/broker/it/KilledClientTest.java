@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The row of the killed client in the table of spec 4.3, in a process that is really killed; the others are {@link CountingRulesTest}'s. */
+@Tag("system")
 class KilledClientTest extends EmbeddedFixture {
     private static final int INDIVIDUAL = 101;
 

@@ -69,6 +69,7 @@ public final class ConfiguredBase {
                 "jboss-cli",
                 CliCommandBuilder.asModularLauncher(home.folder())
                         .addJavaOption("-Djboss.server.base.dir=" + unfinished)
+                        .addJavaOption("-XX:TieredStopAtLevel=1")
                         .setScriptFile(scriptFile)
                         .build(),
                 unfinished,

@@ -7,37 +7,43 @@ import io.reprise.broker.it.adapter.probe.AccessServlet;
 import io.reprise.broker.it.adapter.probe.GuardedBean;
 import io.reprise.broker.it.adapter.probe.StrangerBean;
 import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.suite.SharedBroker;
+import io.reprise.broker.it.suite.SuiteUsers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.as.arquillian.api.ServerSetup;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Access rules held against a bean, an application and HTTP, with users of the server's own realm [spec 5.4]. */
-@ExtendWith(RunningBroker.Extension.class)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ArquillianTest
+@RunAsClient
+@ServerSetup(SharedBroker.class)
 class AccessIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String AS_SHOPPER = "&user=" + GuardedBean.USER + "&password=" + GuardedBean.PASSWORD;
 
-    private final RepriseClient admin;
-    private final RepriseClient shopper;
-    private final ProbeApplication application;
-    private final ServerLog log;
+    private static final RepriseClient admin = SharedBroker.client();
+    private static final RepriseClient shopper = SharedBroker.client(GuardedBean.USER);
+    private static final ProbeApplication application = ProbeApplication.shared("access");
+    private static final ProbeApplication beans = ProbeApplication.shared("guarded");
+    private static ServerLog log;
 
-    AccessIT(RunningBroker broker) {
-        admin = broker.client();
-        shopper = broker.client(GuardedBean.USER, GuardedBean.PASSWORD);
-        application = broker.application("access");
-        log = ServerLog.fromNow(broker);
+    @Deployment(testable = false)
+    static WebArchive archive() {
+        return application.archive(AccessServlet.class);
     }
 
     @BeforeAll
-    void restrictTheUser() {
+    static void restrictTheUser() {
+        log = ServerLog.fromNow();
         admin.createQueue("it.guarded", Map.of("owner", GuardedBean.USER));
         admin.createQueue("it.closed", Map.of());
         admin.createQueue("it.all", Map.of());
@@ -49,17 +55,12 @@ class AccessIT {
                 "POST",
                 "clientUsernames",
                 Map.of("clientUsername", GuardedBean.USER, "aclProfileName", "it", "enabled", true));
-        application.deploy(GuardedBean.class, StrangerBean.class, AccessServlet.class);
+        beans.deploy(GuardedBean.class, StrangerBean.class);
     }
 
     @AfterAll
-    void clear() {
-        application.undeploy();
-        admin.configure("DELETE", "clientUsernames/" + GuardedBean.USER, Map.of());
-        admin.configure("DELETE", "aclProfiles/it", Map.of());
-        for (String queue : new String[] {"it.guarded", "it.closed", "it.all"}) {
-            admin.deleteQueue(queue);
-        }
+    static void undeployBeans() {
+        beans.undeploy();
     }
 
     private String does(String what) {
@@ -70,7 +71,7 @@ class AccessIT {
     void aBeanConsumesAsItsUserWhatIsItsUsersOwn() {
         admin.sendToQueue("it.guarded", "for the owner");
 
-        assertThat(application.awaitSeen("GuardedBean", 1)).hasSize(1);
+        assertThat(beans.awaitSeen("GuardedBean", 1)).hasSize(1);
     }
 
     @Test
@@ -83,7 +84,7 @@ class AccessIT {
         assertThat(log.containing("StrangerBean"))
                 .anyMatch(line -> line.contains("connecting as user '" + GuardedBean.USER + "'"))
                 .noneMatch(line -> line.contains("guessed"));
-        assertThat(application.seen(line -> line.startsWith("StrangerBean"))).isEmpty();
+        assertThat(beans.seen(line -> line.startsWith("StrangerBean"))).isEmpty();
     }
 
     @Test
@@ -124,7 +125,7 @@ class AccessIT {
                 Map.entry(GuardedBean.USER, ""),
                 Map.entry("stranger", GuardedBean.PASSWORD),
                 Map.entry("stranger", ""),
-                Map.entry(RunningBroker.GUEST.name(), RunningBroker.GUEST.password()))) {
+                Map.entry("guest", SuiteUsers.password("guest")))) {
             String as = "&user=" + other.getKey() + "&password=" + other.getValue();
 
             assertThat(does("send&topic=it/allowed/1" + as))

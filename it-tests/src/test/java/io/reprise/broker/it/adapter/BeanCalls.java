@@ -64,6 +64,12 @@ final class BeanCalls implements AutoCloseable {
         }
     }
 
+    /** Makes the held delivery throw. Later deliveries of the message return normally. */
+    synchronized void failOnce(String name) {
+        answer(name, "throw");
+        answer(name, "return");
+    }
+
     synchronized boolean isHeld(String name) {
         return held.containsKey(name);
     }

@@ -5,38 +5,42 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.it.adapter.probe.Shop;
 import io.reprise.broker.it.adapter.probe.ShopBean;
 import io.reprise.broker.it.suite.RepriseClient;
-import java.sql.Connection;
-import java.sql.ResultSet;
+import io.reprise.broker.it.suite.SharedBroker;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.as.arquillian.api.ServerSetup;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Receive, write to a database, send on: whole or not at all. */
-@ExtendWith(RunningBroker.Extension.class)
+@ArquillianTest
+@RunAsClient
+@ServerSetup(SharedBroker.class)
 class BeanTransactionIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    private static RunningBroker running;
-    private static ProbeApplication application;
-    private static RepriseClient client;
+    private static final RepriseClient client = SharedBroker.client();
+    private static final ProbeApplication application = ProbeApplication.shared("shop");
+
+    @Deployment(testable = false)
+    static WebArchive archive() {
+        return application.archive(Shop.class, ShopBean.class);
+    }
 
     @BeforeAll
-    static void deployShop(RunningBroker broker) throws SQLException {
-        running = broker;
-        client = broker.client();
-        execute("CREATE TABLE shop (line VARCHAR(200))");
+    static void prepareShop() throws SQLException {
+        SharedBroker.database().execute("CREATE TABLE shop (line VARCHAR(200))");
         client.createQueue("it.sent", Map.of());
-        ServerLog.showBranches(broker.management());
-        application = broker.application("shop").deploy(Shop.class, ShopBean.class);
+        ServerLog.showBranches(SharedBroker.management());
         client.awaitConsumers("it.shop", 1, PATIENCE);
     }
 
@@ -44,41 +48,41 @@ class BeanTransactionIT {
     void empty() throws SQLException {
         application.forget();
         client.purge("it.sent");
-        execute("DELETE FROM shop");
+        SharedBroker.database().execute("DELETE FROM shop");
     }
 
     @Test
     void sendsInTheSameBranchAsItsAcknowledgement() {
-        ServerLog log = ServerLog.fromNow(running);
+        ServerLog log = ServerLog.fromNow();
         client.sendToQueue("it.shop", "a send=1");
         client.awaitDrained("it.shop", PATIENCE);
 
         awaitSent(1);
-        assertThat(log.containing("in one phase")).hasSize(1);
+        assertThat(log.await("in one phase")).hasSize(1);
         assertThat(log.containing("prepare")).isEmpty();
     }
 
     @Test
     void preparesWithAnXaDatasource() throws SQLException {
-        ServerLog log = ServerLog.fromNow(running);
+        ServerLog log = ServerLog.fromNow();
         client.sendToQueue("it.shop", "a send=1 xa=1");
         client.awaitDrained("it.shop", PATIENCE);
 
         awaitSentAndWritten(1);
         assertThat(lines()).containsExactly("a");
-        assertThat(log.containing("prepare: Stored")).hasSize(1);
-        assertThat(log.containing("commit: Stored")).hasSize(1);
+        assertThat(log.await("prepare: Stored")).hasSize(1);
+        assertThat(log.await("commit: Stored")).hasSize(1);
     }
 
     @Test
     void preparesBeforeALastResource() throws SQLException {
-        ServerLog log = ServerLog.fromNow(running);
+        ServerLog log = ServerLog.fromNow();
         client.sendToQueue("it.shop", "a send=1 last=1");
         client.awaitDrained("it.shop", PATIENCE);
 
         awaitSentAndWritten(1);
         assertThat(lines()).containsExactly("a");
-        assertThat(log.containing("prepare: Stored")).hasSize(1);
+        assertThat(log.await("prepare: Stored")).hasSize(1);
     }
 
     @Test
@@ -93,7 +97,7 @@ class BeanTransactionIT {
 
     @Test
     void takesAllOfItBackWhenTheSendIsRefusedAtTheCommit() throws SQLException {
-        ServerLog log = ServerLog.fromNow(running);
+        ServerLog log = ServerLog.fromNow();
         setIngress("it.sent", false);
         client.sendToQueue("it.shop", "a send=9999 xa=9999");
         application.awaitSeen("shop", 2);
@@ -104,7 +108,7 @@ class BeanTransactionIT {
 
         awaitSentAndWritten(1);
         assertThat(lines()).containsExactly("a");
-        assertThat(log.containing("prepare: Rejected[code=INGRESS_DISABLED")).isNotEmpty();
+        assertThat(log.await("prepare: Rejected[code=INGRESS_DISABLED")).isNotEmpty();
     }
 
     @Test
@@ -141,21 +145,6 @@ class BeanTransactionIT {
     }
 
     private static List<String> lines() throws SQLException {
-        List<String> result = new ArrayList<>();
-        try (Connection connection = running.database().connect();
-                Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("SELECT line FROM shop")) {
-            while (rows.next()) {
-                result.add(rows.getString(1));
-            }
-        }
-        return result;
-    }
-
-    private static void execute(String sql) throws SQLException {
-        try (Connection connection = running.database().connect();
-                Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
+        return SharedBroker.database().column("SELECT line FROM shop");
     }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.it.adapter.probe.SeamBean;
 import io.reprise.broker.it.adapter.probe.SeamLog;
 import io.reprise.broker.it.adapter.probe.SeamServlet;
+import io.reprise.broker.it.campaign.Campaign;
+import io.reprise.broker.it.suite.SharedBroker;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -13,27 +15,33 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.as.arquillian.api.ServerSetup;
 import org.jboss.as.controller.client.helpers.Operations;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The snapshot seam with beans that are stopped and started while a publisher runs at full speed [spec 3.1, 3.4]. */
-@ExtendWith(RunningBroker.Extension.class)
+@ArquillianTest
+@RunAsClient
+@ServerSetup(SharedBroker.class)
 class LiveSeamIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int BEANS = 10;
     private static final int MESSAGES = 4_000;
 
-    private final RunningBroker broker;
-    private final List<ProbeApplication> beans;
+    private static final ProbeApplication publisher = ProbeApplication.shared("seam-publisher");
 
-    LiveSeamIT(RunningBroker broker) {
-        this.broker = broker;
-        this.beans = IntStream.range(0, BEANS)
-                .mapToObj(i -> broker.application("seam" + i))
-                .toList();
+    private final List<ProbeApplication> beans =
+            IntStream.range(0, BEANS).mapToObj(i -> ProbeApplication.shared("seam" + i)).toList();
+
+    @Deployment(testable = false)
+    static WebArchive archive() {
+        return publisher.archive(SeamLog.class, SeamServlet.class);
     }
 
     @BeforeEach
@@ -49,7 +57,7 @@ class LiveSeamIT {
     private void delivery(String operation, int bean) {
         List<String> path =
                 List.of("deployment", "seam" + bean + ".war", "subsystem", "ejb3", "message-driven-bean", "SeamBean");
-        broker.management()
+        SharedBroker.management()
                 .call(Operations.createOperation(operation, Operations.createAddress(path.toArray(String[]::new))));
     }
 
@@ -76,11 +84,11 @@ class LiveSeamIT {
 
     @Test
     void beansThatComeAndGoMissNothingAndGetNothingTwiceOrOlder() throws Exception {
-        Random random = new Random(7);
+        Random random = new Random(Campaign.seed());
         CompletableFuture<?> publishing =
-                CompletableFuture.runAsync(() -> beans.get(0).call("POST", "seam?count=" + MESSAGES));
+                CompletableFuture.runAsync(() -> publisher.call("POST", "seam?count=" + MESSAGES));
         int comings = 0;
-        while (!publishing.isDone()) {
+        while (!publishing.isDone() || comings <= BEANS) {
             int bean = random.nextInt(BEANS);
             delivery("stop-delivery", bean);
             delivery("start-delivery", bean);
@@ -96,7 +104,6 @@ class LiveSeamIT {
                         .hasSize(BEANS)
                         .allMatch(stream -> stream.last() == MESSAGES));
         assertThat(streams()).allMatch(stream -> stream.faults().equals("[]"));
-        assertThat(comings).isGreaterThan(BEANS);
         assertThat(streams().stream()
                         .filter(Stream::isGuaranteed)
                         .mapToLong(Stream::recovered)

@@ -15,28 +15,33 @@ import io.reprise.broker.it.adapter.probe.TransactedBean;
 import io.reprise.broker.it.adapter.probe.TypesBean;
 import io.reprise.broker.it.adapter.probe.TypesServlet;
 import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.suite.SharedBroker;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.as.arquillian.api.ServerSetup;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Beans of another deployment, with no class of the broker on their path, on a real server. */
-@ExtendWith(RunningBroker.Extension.class)
+@ArquillianTest
+@RunAsClient
+@ServerSetup(SharedBroker.class)
 class MessageDrivenBeanIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    private static ProbeApplication application;
-    private static RepriseClient client;
+    private static final RepriseClient client = SharedBroker.client();
+    private static final ProbeApplication application = ProbeApplication.shared("beans");
 
-    @BeforeAll
-    static void deployBeans(RunningBroker broker) {
-        client = broker.client();
-        application = broker.application("beans");
-        application.deploy(application
+    @Deployment(testable = false)
+    static WebArchive archive() {
+        return application
                 .archive(
                         AutoBean.class,
                         ColoursServlet.class,
@@ -51,7 +56,11 @@ class MessageDrivenBeanIT {
                         TypesBean.class,
                         TypesServlet.class)
                 .addAsWebInfResource(new StringAsset(EJB_JAR), "ejb-jar.xml")
-                .addAsWebInfResource(new StringAsset(JBOSS_EJB3), "jboss-ejb3.xml"));
+                .addAsWebInfResource(new StringAsset(JBOSS_EJB3), "jboss-ejb3.xml");
+    }
+
+    @BeforeAll
+    static void awaitBeans() {
         for (String queue : List.of("auto", "described", "dupsok", "ordered", "selective", "timeout", "transacted")) {
             client.awaitConsumers("it." + queue, 1, PATIENCE);
         }

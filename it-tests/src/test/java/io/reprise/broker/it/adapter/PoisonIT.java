@@ -7,8 +7,9 @@ import io.reprise.broker.it.adapter.probe.BackoffBean;
 import io.reprise.broker.it.adapter.probe.PoisonBean;
 import io.reprise.broker.it.adapter.probe.SendServlet;
 import io.reprise.broker.it.adapter.probe.UndeliveredBean;
-import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.campaign.Campaign;
 import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.suite.TestSchema;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeathReason;
@@ -31,9 +32,11 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Messages that their beans can't take, on a server that they end: dead are they alone, after as many deliveries as allowed [spec 4.3]. */
+@Tag("system")
 class PoisonIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String DEAD_MESSAGES = "$sys.undelivered";
@@ -137,11 +140,15 @@ class PoisonIT {
     }
 
     @Test
+    @Tag("bench")
     void aHundredFailingMessagesWaitEachByItsOwnCountAndAGoodOneAmongThemDoesNot() {
         List<String> texts = new ArrayList<>();
         IntStream.rangeClosed(1, 100).forEach(i -> texts.add("b" + i));
         texts.add(FAILING_BEFORE, "good");
         sendTexts("it.backoff", texts);
+        Awaitility.await("delayed messages")
+                .atMost(PATIENCE)
+                .until(() -> broker.client().statistic("it.backoff", "delayedMsgCount") > 0);
         awaitDepth("it.backoff", 0);
 
         Map<String, List<Attempt>> attempts = application.seen(line -> line.startsWith("backoff ")).stream()
@@ -149,10 +156,13 @@ class PoisonIT {
                 .collect(Collectors.groupingBy(Attempt::name, TreeMap::new, Collectors.toList()));
         List<Attempt> good = attempts.remove("good");
         assertThat(good).extracting(Attempt::count).containsExactly(1);
+        assertThat(attempts).hasSize(100).allSatisfy((name, own) -> assertThat(own).extracting(Attempt::count).containsExactly(1, 2, 3, 4));
+        if (Campaign.assertsTimes()) {
         assertThat(good.get(0).begunNanos())
                 .as("before the one in front of it comes again")
                 .isLessThan(attempts.get("b" + FAILING_BEFORE).get(1).begunNanos());
-        assertThat(attempts).hasSize(100).allSatisfy((name, own) -> requireWaits(own));
+            attempts.values().forEach(PoisonIT::requireWaits);
+        }
         assertThat(deadMessages()).hasSize(100).allSatisfy((name, count) -> {
             assertThat(name).startsWith("b");
             assertThat(count).isEqualTo(BACKOFF_LIMIT);
@@ -172,7 +182,6 @@ class PoisonIT {
     }
 
     private static void requireWaits(List<Attempt> attempts) {
-        assertThat(attempts).extracting(Attempt::count).containsExactly(1, 2, 3, 4);
         for (int i = 0; i < WAITS_MILLIS.length; i++) {
             long waited = (attempts.get(i + 1).begunNanos() - attempts.get(i).endedNanos()) / 1_000_000;
             assertThat(waited)
@@ -243,7 +252,7 @@ class PoisonIT {
     private static Map<String, Integer> deadMessages() {
         broker.server().kill();
         calls.cut();
-        EmbeddedMariaDb database = broker.database();
+        TestSchema database = broker.database();
         Map<String, Integer> deliveries = new TreeMap<>();
         try (EmbeddedBroker here = EmbeddedBroker.start(database.jdbcUrl(), database.user(), database.password())) {
             Browse all = here.broker().vpn(Broker.DEFAULT_VPN).browse(EndpointKind.QUEUE, DEAD_MESSAGES, "");

@@ -5,7 +5,8 @@ import io.reprise.broker.it.adapter.probe.Caller;
 import io.reprise.broker.it.adapter.probe.Orders;
 import io.reprise.broker.it.adapter.probe.ProbeServlet;
 import io.reprise.broker.it.adapter.probe.Seen;
-import io.reprise.broker.it.server.WildFlyServer;
+import io.reprise.broker.it.server.ServerManagement;
+import io.reprise.broker.it.suite.SharedBroker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
@@ -26,12 +28,19 @@ final class ProbeApplication {
     private static final Duration LOOK_EVERY = Duration.ofMillis(20);
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private final WildFlyServer server;
+    private final Supplier<ServerManagement> management;
+    private final URI server;
     private final String name;
 
-    ProbeApplication(WildFlyServer server, String name) {
+    ProbeApplication(Supplier<ServerManagement> management, URI server, String name) {
+        this.management = management;
         this.server = server;
         this.name = name;
+    }
+
+    /** An application on the shared server. */
+    static ProbeApplication shared(String name) {
+        return new ProbeApplication(SharedBroker::management, SharedBroker.httpUri(), name);
     }
 
     /** The archive {@code <name>.war} with these classes and what every probe has. */
@@ -42,7 +51,7 @@ final class ProbeApplication {
     }
 
     ProbeApplication deploy(WebArchive archive) {
-        server.management().deploy(archive);
+        management.get().deploy(archive);
         return this;
     }
 
@@ -51,7 +60,7 @@ final class ProbeApplication {
     }
 
     void undeploy() {
-        server.management().undeploy(name + ".war");
+        management.get().undeploy(name + ".war");
     }
 
     /** What was seen so far, in order. */
@@ -93,7 +102,7 @@ final class ProbeApplication {
     }
 
     HttpResponse<String> call(String method, String path) {
-        URI uri = server.httpUri().resolve("/" + name + "/" + path);
+        URI uri = server.resolve("/" + name + "/" + path);
         HttpRequest request = HttpRequest.newBuilder(uri)
                 .timeout(PATIENCE)
                 .method(method, HttpRequest.BodyPublishers.noBody())

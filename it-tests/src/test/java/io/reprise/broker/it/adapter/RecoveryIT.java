@@ -5,12 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.it.adapter.probe.Shop;
 import io.reprise.broker.it.adapter.probe.ShopBean;
 import io.reprise.broker.it.suite.RepriseClient;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -30,7 +26,7 @@ class RecoveryIT {
     @BeforeAll
     static void start() throws SQLException {
         broker = RunningBroker.alone("recovery");
-        execute("CREATE TABLE shop (line VARCHAR(200))");
+        broker.database().execute("CREATE TABLE shop (line VARCHAR(200))");
         broker.client().createQueue("it.sent", Map.of());
         broker.application("shop").deploy(Shop.class, ShopBean.class);
         broker.client().awaitConsumers("it.shop", 1, PATIENCE);
@@ -61,8 +57,8 @@ class RecoveryIT {
         // The rows follow the log, at some distance on a busy machine.
         Awaitility.await("no prepared branch")
                 .atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(prepared("SELECT COUNT(*) FROM prepared_branch"))
-                        .isEqualTo("0"));
+                .untilAsserted(() -> assertThat(broker.database().column("SELECT COUNT(*) FROM prepared_branch"))
+                        .containsExactly("0"));
     }
 
     private static void awaitLines(int count) {
@@ -79,31 +75,7 @@ class RecoveryIT {
                 });
     }
 
-    private static String prepared(String sql) throws SQLException {
-        try (Connection connection = broker.database().connect();
-                Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(sql)) {
-            rows.next();
-            return rows.getString(1);
-        }
-    }
-
     private static List<String> lines() throws SQLException {
-        List<String> result = new ArrayList<>();
-        try (Connection connection = broker.database().connect();
-                Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("SELECT line FROM shop")) {
-            while (rows.next()) {
-                result.add(rows.getString(1));
-            }
-        }
-        return result;
-    }
-
-    private static void execute(String sql) throws SQLException {
-        try (Connection connection = broker.database().connect();
-                Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
+        return broker.database().column("SELECT line FROM shop");
     }
 }

@@ -8,12 +8,10 @@ import io.reprise.broker.it.adapter.probe.LateBean;
 import io.reprise.broker.it.adapter.probe.ReplayServlet;
 import io.reprise.broker.it.adapter.probe.ReplayedBean;
 import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.suite.SharedBroker;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -25,43 +23,43 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.as.arquillian.api.ServerSetup;
 import org.jboss.dmr.ModelNode;
-import org.junit.jupiter.api.AfterAll;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Replays that administrators, beans and consumers ask for, on a real server [spec 2.3–2.5]. */
-@ExtendWith(RunningBroker.Extension.class)
+@ArquillianTest
+@RunAsClient
+@ServerSetup(SharedBroker.class)
 class ReplayIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String LOG = "it-log";
 
-    private static RunningBroker running;
-    private static ProbeApplication application;
-    private static RepriseClient client;
+    private static final RepriseClient client = SharedBroker.client();
+    private static final ProbeApplication application = ProbeApplication.shared("replays");
+
+    @Deployment(testable = false)
+    static WebArchive archive() {
+        return application.archive(ReplayedBean.class, ReplayServlet.class);
+    }
 
     @BeforeAll
-    static void logAndDeploy(RunningBroker broker) throws SQLException {
-        running = broker;
-        client = broker.client();
+    static void createLogAndQueues() throws SQLException {
         client.createReplayLog(LOG, Map.of("maxSpoolUsage", 100));
         client.createQueue("it.replayed.out", Map.of());
         client.createQueue("it.copied", Map.of());
-        execute("CREATE TABLE replayed (name VARCHAR(100))");
-        application = broker.application("replays").deploy(ReplayedBean.class, ReplayServlet.class);
+        SharedBroker.database().execute("CREATE TABLE replayed (name VARCHAR(100))");
         client.awaitConsumers("it.replayed", 1, PATIENCE);
         createQueue("it.untouched", "it/untouched/>");
         publish("it/untouched/a", "u1", "u2");
-    }
-
-    @AfterAll
-    static void deleteTheLog() {
-        application.undeploy();
-        client.deleteReplayLog(LOG);
     }
 
     @BeforeEach
@@ -176,7 +174,7 @@ class ReplayIT {
     @Test
     void givesABeanThatComesLateAllOnceHoweverOftenItIsDeployed() {
         publish("it/late/a", "l1", "l2", "l3");
-        ProbeApplication late = running.application("late").deploy(LateBean.class);
+        ProbeApplication late = ProbeApplication.shared("late").deploy(LateBean.class);
         try {
             assertThat(late.awaitSeen("late", 3)).containsExactly("late l1 #1", "late l2 #1", "late l3 #1");
             awaitState("it.late", "complete");
@@ -195,8 +193,8 @@ class ReplayIT {
 
     @Test
     void failsAnActivationWithTheReasonIfItsReplayIsRefused() {
-        ServerLog log = ServerLog.fromNow(running);
-        ProbeApplication future = running.application("future").deploy(FutureBean.class);
+        ServerLog log = ServerLog.fromNow();
+        ProbeApplication future = ProbeApplication.shared("future").deploy(FutureBean.class);
         try {
             Awaitility.await("the activation to give up")
                     .atMost(PATIENCE)
@@ -299,20 +297,8 @@ class ReplayIT {
         assertThatThrownBy(() -> client.cancelReplay("it.cancelled")).hasMessageContaining("\"code\":89");
     }
 
-    private static void execute(String sql) throws SQLException {
-        try (Connection connection = running.database().connect();
-                Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
-    }
-
     private static int written(String name) throws SQLException {
-        try (Connection connection = running.database().connect();
-                Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("SELECT COUNT(*) FROM replayed WHERE name = '" + name + "'")) {
-            rows.next();
-            return rows.getInt(1);
-        }
+        return SharedBroker.database().column("SELECT name FROM replayed WHERE name = '" + name + "'").size();
     }
 
     private static void createQueue(String queue, String filter) {

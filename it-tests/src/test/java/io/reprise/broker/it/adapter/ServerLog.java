@@ -1,28 +1,33 @@
 package io.reprise.broker.it.adapter;
 
 import io.reprise.broker.it.server.ServerManagement;
+import io.reprise.broker.it.suite.SharedBroker;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
 
 /** The server's log from a moment on. */
 final class ServerLog {
     private final Path file;
-    private final int from;
+    private final long from;
 
-    private ServerLog(Path file, int from) {
+    private ServerLog(Path file, long from) {
         this.file = file;
         this.from = from;
     }
 
     /** From now on. */
-    static ServerLog fromNow(RunningBroker broker) {
-        Path log = broker.server().log();
-        return new ServerLog(log, lines(log).size());
+    static ServerLog fromNow() {
+        Path log = SharedBroker.log();
+        return new ServerLog(log, log.toFile().length());
     }
 
     /** Lets the adapter say what becomes of each branch. */
@@ -31,21 +36,23 @@ final class ServerLog {
                 Operations.createAddress("subsystem", "logging", "logger", "io.reprise.broker.ra.xa"));
         add.get("level").set("DEBUG");
         management.call(add);
-        ModelNode console = Operations.createWriteAttributeOperation(
-                Operations.createAddress("subsystem", "logging", "console-handler", "CONSOLE"), "level", "DEBUG");
-        management.call(console);
+    }
+
+    /** Waits for at least one line with the text. A line may be written after the effect that it reports is visible. */
+    List<String> await(String text) {
+        return Awaitility.await("a log line with: " + text)
+                .atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(20))
+                .until(() -> containing(text), lines -> !lines.isEmpty());
     }
 
     List<String> containing(String text) {
-        List<String> all = lines(file);
-        return all.subList(from, all.size()).stream()
-                .filter(line -> line.contains(text))
-                .toList();
-    }
-
-    private static List<String> lines(Path file) {
-        try {
-            return Files.readAllLines(file);
+        try (InputStream log = Files.newInputStream(file)) {
+            log.skipNBytes(from);
+            return new String(log.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.contains(text))
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

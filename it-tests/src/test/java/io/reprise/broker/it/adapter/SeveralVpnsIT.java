@@ -8,21 +8,19 @@ import io.reprise.broker.it.adapter.probe.Shop;
 import io.reprise.broker.it.crash.Decisions;
 import io.reprise.broker.it.suite.RepriseClient;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A bean in one VPN that sends on in another and writes to a database, on a server that is killed meanwhile: three branches, whole or not there. */
+@Tag("system")
 class SeveralVpnsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final String VPN = "orders";
@@ -35,7 +33,7 @@ class SeveralVpnsIT {
     @BeforeAll
     static void start() throws SQLException {
         broker = RunningBroker.alone("vpns");
-        execute("CREATE TABLE shop (line VARCHAR(200))");
+        broker.database().execute("CREATE TABLE shop (line VARCHAR(200))");
         broker.client().createQueue("it.sent", Map.of());
     }
 
@@ -103,21 +101,6 @@ class SeveralVpnsIT {
     }
 
     private static List<String> lines() throws SQLException {
-        List<String> result = new ArrayList<>();
-        try (Connection connection = broker.database().connect();
-                Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("SELECT line FROM shop")) {
-            while (rows.next()) {
-                result.add(rows.getString(1));
-            }
-        }
-        return result;
-    }
-
-    private static void execute(String sql) throws SQLException {
-        try (Connection connection = broker.database().connect();
-                Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
+        return broker.database().column("SELECT line FROM shop");
     }
 }

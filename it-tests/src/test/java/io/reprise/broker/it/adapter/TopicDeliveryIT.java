@@ -7,6 +7,7 @@ import io.reprise.broker.it.adapter.probe.QuotesBean;
 import io.reprise.broker.it.adapter.probe.TicksBean;
 import io.reprise.broker.it.adapter.probe.TopicsServlet;
 import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.suite.SharedBroker;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -14,31 +15,40 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.jboss.arquillian.container.test.api.Deployer;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.arquillian.test.api.ArquillianResource;
+import org.jboss.as.arquillian.api.ServerSetup;
 import org.jboss.as.controller.client.helpers.Operations;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Topics without durable subscription, live subscribers, temporary destinations and direct sending, on a real server. */
-@ExtendWith(RunningBroker.Extension.class)
+@ArquillianTest
+@RunAsClient
+@ServerSetup(SharedBroker.class)
 class TopicDeliveryIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    private final RunningBroker broker;
-    private final RepriseClient client;
-    private final ProbeApplication application;
+    private static final RepriseClient client = SharedBroker.client();
+    private static final ProbeApplication application = ProbeApplication.shared("topics");
 
-    TopicDeliveryIT(RunningBroker broker) {
-        this.broker = broker;
-        this.client = broker.client();
-        this.application = broker.application("topics");
+    @ArquillianResource
+    private Deployer deployer;
+
+    @Deployment(name = "topics", managed = false, testable = false)
+    static WebArchive archive() {
+        return application.archive(EchoBean.class, QuotesBean.class, TicksBean.class, TopicsServlet.class);
     }
 
     @BeforeEach
     void deploy() {
-        ServerLog log = ServerLog.fromNow(broker);
-        application.deploy(EchoBean.class, QuotesBean.class, TicksBean.class, TopicsServlet.class);
+        ServerLog log = ServerLog.fromNow();
+        deployer.deploy("topics");
         client.awaitConsumers("it.echo", 1, PATIENCE);
         awaitBound(log, "QuotesBean");
         awaitBound(log, "TicksBean");
@@ -53,8 +63,8 @@ class TopicDeliveryIT {
 
     @AfterEach
     void undeploy() {
-        if (broker.management().isDeployed("topics.war")) {
-            application.undeploy();
+        if (SharedBroker.management().isDeployed("topics.war")) {
+            deployer.undeploy("topics");
         }
     }
 
@@ -94,7 +104,7 @@ class TopicDeliveryIT {
     private void delivery(String operation) {
         List<String> bean =
                 List.of("deployment", "topics.war", "subsystem", "ejb3", "message-driven-bean", "TicksBean");
-        broker.management()
+        SharedBroker.management()
                 .call(Operations.createOperation(operation, Operations.createAddress(bean.toArray(String[]::new))));
     }
 
@@ -109,11 +119,11 @@ class TopicDeliveryIT {
 
     @Test
     void nothingIsKeptForItWhileItIsNotThere() {
-        ServerLog log = ServerLog.fromNow(broker);
-        application.undeploy();
+        ServerLog log = ServerLog.fromNow();
+        deployer.undeploy("topics");
         client.publish("it/quotes/ibm", "missed");
 
-        application.deploy(EchoBean.class, QuotesBean.class, TicksBean.class, TopicsServlet.class);
+        deployer.deploy("topics");
         awaitBound(log, "QuotesBean");
         client.publish("it/quotes/ibm", "seen");
 
@@ -168,10 +178,10 @@ class TopicDeliveryIT {
         tick("x4", "old", "retained", "yes");
         tick("x4", "newer");
         awaitTicks("x4", 2);
-        ServerLog log = ServerLog.fromNow(broker);
-        application.undeploy();
+        ServerLog log = ServerLog.fromNow();
+        deployer.undeploy("topics");
 
-        application.deploy(EchoBean.class, QuotesBean.class, TicksBean.class, TopicsServlet.class);
+        deployer.deploy("topics");
         awaitBound(log, "TicksBean");
 
         assertThat(awaitTicks("x4", 1)).containsExactly("SNAPSHOT old 1");
@@ -179,8 +189,8 @@ class TopicDeliveryIT {
 
     @Test
     void beansOnTopicsGoOnWithANewBrokerDeployedUnderThem() {
-        ServerLog log = ServerLog.fromNow(broker);
-        broker.deployBroker();
+        ServerLog log = ServerLog.fromNow();
+        SharedBroker.redeploy();
         awaitBound(log, "QuotesBean");
         awaitBound(log, "TicksBean");
 

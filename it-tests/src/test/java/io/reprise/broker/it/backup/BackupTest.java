@@ -33,12 +33,14 @@ import java.util.Objects;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The backup of docs/operations.md, by MariaDB's own programs, and what a broker makes of it on an empty database [spec 1.2]. */
 @Timeout(300)
+@Tag("system")
 class BackupTest {
     /** The statements of the guide. */
     static final String MINT = "UPDATE vpn SET origin_mark = NULL";

@@ -22,12 +22,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Transactions that are in doubt while a backup is taken are in doubt in what is restored, and can be decided there [docs/operations.md]. */
 @Timeout(300)
+@Tag("system")
 class DoubtfulBackupTest {
     private static final BranchId COMMITTED = branch(1);
     private static final BranchId ROLLED_BACK = branch(2);

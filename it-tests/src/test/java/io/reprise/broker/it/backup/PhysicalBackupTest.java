@@ -10,13 +10,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A copy of the database's files as a snapshot of its disk has them, taken under load [docs/operations.md]. */
 @Timeout(300)
+@Tag("system")
 class PhysicalBackupTest {
+    /** The files are copied while the server is paused, which must not outlast the broker's time-outs. */
+    private static final String SMALL_REDO_LOG = "--innodb-log-file-size=32M";
+
     @TempDir
     private Path folder;
 
@@ -28,7 +33,7 @@ class PhysicalBackupTest {
         BackupLedger.Moment before;
         BackupLedger.Moment after;
         long origin;
-        try (EmbeddedMariaDb server = EmbeddedMariaDb.start(MariaDbSettings.kept(original));
+        try (EmbeddedMariaDb server = EmbeddedMariaDb.start(MariaDbSettings.kept(original).with(SMALL_REDO_LOG));
                 EmbeddedBroker broker = BackupTest.start(server, EmbeddedMariaDb.DATABASE)) {
             BackupTest.configure(broker);
             origin = broker.administration().vpn().origin();
@@ -44,7 +49,7 @@ class PhysicalBackupTest {
             }
         }
 
-        try (EmbeddedMariaDb server = EmbeddedMariaDb.start(MariaDbSettings.kept(copy))) {
+        try (EmbeddedMariaDb server = EmbeddedMariaDb.start(MariaDbSettings.kept(copy).with(SMALL_REDO_LOG))) {
             mint(server);
             try (EmbeddedBroker restored = BackupTest.start(server, EmbeddedMariaDb.DATABASE)) {
                 assertThat(restored.administration().vpn().origin()).isNotEqualTo(origin);

@@ -5,8 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.Random;
 
 /**
@@ -35,19 +33,9 @@ public final class Campaign {
         return Integer.getInteger("campaign.backlog", 50_000);
     }
 
-    /** How long the broker may take to open on its backlog, milliseconds; the long run's is the promise. */
-    public static long openLimitMillis() {
-        return Long.getLong("campaign.openLimitMillis", 120_000);
-    }
-
     /** Messages of the replay log. */
     public static int logged() {
         return Integer.getInteger("campaign.logged", 50_000);
-    }
-
-    /** How long the start of a replay may take, milliseconds; the long run's is the promise. */
-    public static long startLimitMillis() {
-        return Long.getLong("campaign.startLimitMillis", 5_000);
     }
 
     /** Messages published while replays start and are cancelled. */
@@ -65,11 +53,6 @@ public final class Campaign {
         return Integer.getInteger("campaign.seamStarts", 12);
     }
 
-    /** How long before a kill a delivery may have begun whose count it misses, milliseconds; the long run's is the promise. */
-    public static long markLimitMillis() {
-        return Long.getLong("campaign.markLimitMillis", 1_000);
-    }
-
     /** Queues of a long list. */
     public static int queues() {
         return Integer.getInteger("campaign.queues", 300);
@@ -80,9 +63,14 @@ public final class Campaign {
         return Integer.getInteger("campaign.mutations", 3_000);
     }
 
-    /** What all of a run's chances follow from: the given one, or a new one. */
+    /** Whether elapsed times are asserted. They are only under {@code -Pbench}, which needs an idle machine. */
+    public static boolean assertsTimes() {
+        return Boolean.getBoolean("bench.assertTimes");
+    }
+
+    /** The random seed of this run. */
     public static long seed() {
-        return Long.getLong("campaign.seed", System.nanoTime());
+        return Long.getLong("reprise.seed", 1);
     }
 
     /** A number of messages up to the limit, small ones as probable as large ones. */
@@ -97,7 +85,7 @@ public final class Campaign {
 
     /** One more row of the table of results. */
     public static void result(String what, int rounds, String seed, String outcome) {
-        String row = "| " + LocalDate.now(ZoneOffset.UTC) + " | " + what + " | " + rounds + " | " + seed + " | "
+        String row = "| " + what + " | " + rounds + " | " + seed + " | "
                 + outcome + " |";
         say(row);
         try {

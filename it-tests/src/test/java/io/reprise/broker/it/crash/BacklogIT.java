@@ -3,34 +3,29 @@ package io.reprise.broker.it.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.campaign.Campaign;
-import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.process.JavaProcess;
+import io.reprise.broker.it.suite.TestSchema;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A large backlog in a heap of 512 MB; each broker is killed with its backlog, and the next one recovers it. */
-@Timeout(value = 60, unit = TimeUnit.MINUTES)
+@Tag("system")
+@Tag("bench")
 class BacklogIT {
 
     private static final int HEAP_MB = 512;
+    private static final long OPEN_LIMIT_MILLIS = 10_000;
 
-    private static EmbeddedMariaDb database;
+    private static TestSchema database;
     private final int count = Campaign.backlog();
 
     @BeforeAll
-    static void startDatabase() {
-        database = EmbeddedMariaDb.startTemporary();
-    }
-
-    @AfterAll
-    static void stopDatabase() {
-        database.close();
+    static void createSchema() {
+        database = TestSchema.create();
     }
 
     @BeforeEach
@@ -54,9 +49,11 @@ class BacklogIT {
         List<String> output = HeapProcess.run(start(way));
 
         long openMillis = HeapProcess.figure(output, BacklogProcess.OPEN_MILLIS);
+        if (Campaign.assertsTimes()) {
         assertThat(openMillis)
                 .as("milliseconds to open %d messages after a kill", count)
-                .isLessThan(Campaign.openLimitMillis());
+                .isLessThan(OPEN_LIMIT_MILLIS);
+        }
         Campaign.result(
                 "backlog of " + count + ", " + HEAP_MB + " MB of heap",
                 1,

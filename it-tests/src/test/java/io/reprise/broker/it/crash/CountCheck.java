@@ -22,6 +22,8 @@ final class CountCheck {
     /** Instead of the time, for a process that has halted by itself: that was when the last bean got something. */
     static final long BY_ITSELF = -1;
 
+    private static final long MARK_LIMIT_MILLIS = 50;
+
     /** A presentation, with what is known of its process's end. */
     private record Step(Presentation presentation, long pid, boolean lastOfItsThread, OptionalLong endMillis) {
 
@@ -76,9 +78,11 @@ final class CountCheck {
         }
         messages.values().forEach(this::check);
         assertThat(faults).as("counts that are not what beans saw").isEmpty();
+        if (Campaign.assertsTimes()) {
         assertThat(oldestMissedMillis)
                 .as("milliseconds that a delivery had lasted whose count a kill missed")
-                .isLessThanOrEqualTo(Campaign.markLimitMillis());
+                .isLessThanOrEqualTo(MARK_LIMIT_MILLIS);
+        }
         assertThat(unseen)
                 .as("deliveries on their way to their beans when a process ended")
                 .isLessThanOrEqualTo((long) sessions * ends.size());

@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kills under load: 8 publishers, 15 and 5 sessions whose beans write to an XA datasource and send on. */
+@Tag("system")
 class CrashIT {
 
     /** So many messages must be acknowledged after the database is back before it is killed again. */
@@ -31,6 +33,7 @@ class CrashIT {
     }
 
     @Test
+    @Tag("bench")
     void everyAcknowledgedMessageIsDoneOnceWhenTheServerIsKilled() throws Exception {
         long seed = Campaign.seed();
         Random random = new Random(seed);

@@ -6,6 +6,7 @@ import io.reprise.broker.it.campaign.Campaign;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.database.MariaDbSettings;
 import io.reprise.broker.it.process.FileTree;
+import io.reprise.broker.it.process.JavaProcess;
 import io.reprise.broker.it.server.ApplicationDatasource;
 import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.it.server.ServerConfiguration;
@@ -85,6 +86,7 @@ final class CrashStack implements AutoCloseable {
                 .withConfiguration(ServerConfiguration.reprise()
                         .with(datasource(applicationDatabase, "CrashXa", ApplicationDatasource.Kind.XA))
                         .with(datasource(applicationDatabase, "CrashLast", ApplicationDatasource.Kind.LAST_RESOURCE)))
+                .withJavaOptions(JavaProcess.serverOptions())
                 .withDatabase(database)
                 .withMdbPool(20)
                 .withRecoveryEvery(1)

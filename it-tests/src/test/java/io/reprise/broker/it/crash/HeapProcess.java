@@ -2,8 +2,8 @@ package io.reprise.broker.it.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.process.JavaProcess;
+import io.reprise.broker.it.suite.TestSchema;
 import java.io.IOException;
 import java.util.List;
 
@@ -12,7 +12,7 @@ final class HeapProcess {
 
     private HeapProcess() {}
 
-    static JavaProcess start(int heapMb, Class<?> main, String what, EmbeddedMariaDb database, int count)
+    static JavaProcess start(int heapMb, Class<?> main, String what, TestSchema database, int count)
             throws IOException {
         return JavaProcess.start(
                 List.of("-Xmx" + heapMb + "m", "-XX:+ExitOnOutOfMemoryError"),

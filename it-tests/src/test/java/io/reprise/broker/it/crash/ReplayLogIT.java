@@ -3,35 +3,37 @@ package io.reprise.broker.it.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.campaign.Campaign;
-import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.suite.TestSchema;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A large replay log in a heap of 256 MB: filled by one broker, replayed by the next, every message once and in order. */
-@Timeout(value = 120, unit = TimeUnit.MINUTES)
+@Tag("system")
+@Tag("bench")
 class ReplayLogIT {
 
     private static final int HEAP_MB = 256;
+    private static final long START_LIMIT_MICROS = 100_000;
 
     private final int count = Campaign.logged();
 
     @Test
     void startsAnywhereAndReplaysAllInOrderThenGoesOnLive() throws Exception {
-        try (EmbeddedMariaDb database = EmbeddedMariaDb.startTemporary()) {
+        TestSchema database = TestSchema.create();
             run("fill", database);
 
             List<String> output = run("replay", database);
 
-            assertThat(HeapProcess.figure(output, LogProcess.TIME_START_MEDIAN_MICROS))
+            if (Campaign.assertsTimes()) {
+        assertThat(HeapProcess.figure(output, LogProcess.TIME_START_MEDIAN_MICROS))
                     .as("microseconds to start from a time")
-                    .isLessThan(Campaign.startLimitMillis() * 1_000);
+                    .isLessThan(START_LIMIT_MICROS);
             assertThat(HeapProcess.figure(output, LogProcess.ID_START_MEDIAN_MICROS))
                     .as("microseconds to start after a message")
-                    .isLessThan(Campaign.startLimitMillis() * 1_000);
-            Campaign.result("replay of a log of " + count + ", " + HEAP_MB + " MB of heap", 1, "", outcome(output));
+                    .isLessThan(START_LIMIT_MICROS);
         }
+            Campaign.result("replay of a log of " + count + ", " + HEAP_MB + " MB of heap", 1, "", outcome(output));
     }
 
     private static String outcome(List<String> output) {
@@ -49,7 +51,7 @@ class ReplayLogIT {
                 "%.1f and %.1f", HeapProcess.figure(output, median) / 1e3, HeapProcess.figure(output, most) / 1e3);
     }
 
-    private List<String> run(String what, EmbeddedMariaDb database) throws Exception {
+    private List<String> run(String what, TestSchema database) throws Exception {
         return HeapProcess.run(HeapProcess.start(HEAP_MB, LogProcess.class, what, database, count));
     }
 }

@@ -1,7 +1,8 @@
 package io.reprise.broker.it.management;
 
 import io.reprise.broker.it.server.ApplicationUser;
-import io.reprise.broker.it.suite.RoleUsersSetup;
+import io.reprise.broker.it.suite.SharedBroker;
+import io.reprise.broker.it.suite.SuiteUsers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -29,7 +30,7 @@ final class Api {
     }
 
     static Api as(String user) {
-        return with(user + ":" + RoleUsersSetup.password(user));
+        return with(user + ":" + SuiteUsers.password(user));
     }
 
     /** With other credentials; none if they are empty. */
@@ -43,7 +44,7 @@ final class Api {
     }
 
     static URI root() {
-        return RoleUsersSetup.server().resolve("/reprise/");
+        return SharedBroker.httpUri().resolve("/reprise/");
     }
 
     Answer get(String path, String... headers) {

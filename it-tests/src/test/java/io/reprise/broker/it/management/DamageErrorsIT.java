@@ -13,9 +13,11 @@ import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What callers are told of damage in the database: what is damaged, and nothing else suffers (LOG.md L11, spec 5.1). */
+@Tag("system")
 class DamageErrorsIT {
     private static final String CONFIG = "SEMP/v2/config/msgVpns/default/";
     private static final String MONITOR = "SEMP/v2/monitor/msgVpns/default/";

@@ -4,9 +4,7 @@ import static io.reprise.broker.it.management.Api.as;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.it.server.ServerManagement;
-import io.reprise.broker.it.suite.BrokerEar;
-import io.reprise.broker.it.suite.RepriseServerSetup;
+import io.reprise.broker.it.suite.SharedBroker;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.net.Socket;
@@ -18,8 +16,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.RunAsClient;
-import org.jboss.arquillian.test.api.ArquillianResource;
-import org.jboss.as.arquillian.container.ManagementClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,9 +27,6 @@ class HttpEndsIT extends ManagementSuite {
     private static final String VPN = "SEMP/v2/config/msgVpns/ends";
     private static final String MONITOR = "SEMP/v2/monitor/msgVpns/ends/queues/q";
     private static final String QUEUE = "rest/v1/ends/QUEUE/q";
-
-    @ArquillianResource
-    private ManagementClient container;
 
     @BeforeEach
     void createVpn() {
@@ -88,8 +81,7 @@ class HttpEndsIT extends ManagementSuite {
         String other = consumer("{'selector':'1 = 0'}");
         CompletableFuture<Answer> waiting = CompletableFuture.supplyAsync(() -> receive(other, 1, "PT5M"));
 
-        ServerManagement.over(container.getControllerClient()).deploy(BrokerEar.file(), BrokerEar.NAME);
-        RepriseServerSetup.client().awaitReady(LONG);
+        SharedBroker.redeploy();
 
         Answer told = waiting.join();
         assertThat(told.status() + " " + told.text())
@@ -104,10 +96,11 @@ class HttpEndsIT extends ManagementSuite {
 
     @Test
     void clientsThatVanishWhileTheirReceivesWaitLoseNothingAndLeaveNothingBehind() throws IOException {
+        ok(as("admin").json("PATCH", VPN + "/queues/q", "{'accessType':'non-exclusive'}"));
         List<Socket> vanishing = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
-            String consumer = consumer("{'idleTimeout':'PT1S'}");
-            vanishing.add(ask(consumer + "/messages", "{\"wait\":\"PT10S\"}"));
+            String consumer = consumer("{'idleTimeout':'PT5S'}");
+            vanishing.add(ask(consumer + "/messages", "{\"wait\":\"PT1M\"}"));
         }
         await().atMost(LONG).until(() -> figure("bindCount") == 30);
         for (int i = 0; i < vanishing.size(); i++) {

@@ -5,7 +5,7 @@ import static io.reprise.broker.it.management.Api.depth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.it.suite.RepriseServerSetup;
+import io.reprise.broker.it.suite.SharedBroker;
 import io.reprise.broker.it.suite.SharedDatabase;
 import java.time.Duration;
 import java.util.List;
@@ -13,10 +13,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What callers are told while the database is gone, and that the broker recovers by itself. */
 @RunAsClient
+@Tag("system")
 class HttpOutageIT extends ManagementSuite {
     private static final Duration LONG = Duration.ofSeconds(90);
 
@@ -43,7 +45,7 @@ class HttpOutageIT extends ManagementSuite {
         Answer live = Api.with("").get("health/live");
         Answer change = as("admin").json("PUT", Api.QUEUES + "/impossible", "{}");
         SharedDatabase.server().start();
-        RepriseServerSetup.client().awaitReady(LONG);
+        SharedBroker.client().awaitReady(LONG);
         List<Answer> answers = during.stream().map(CompletableFuture::join).toList();
         Answer after = as("client").post("rest/v1/default/QUEUE/outage", "after");
 

@@ -6,7 +6,7 @@ import static io.reprise.broker.it.management.Api.createQueue;
 import static io.reprise.broker.it.management.Api.depth;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.it.suite.RoleUsersSetup;
+import io.reprise.broker.it.suite.SharedBroker;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -287,7 +287,7 @@ class HttpPublishIT extends ManagementSuite {
     private static String received() throws IOException, InterruptedException {
         return HttpClient.newHttpClient()
                 .send(
-                        HttpRequest.newBuilder(RoleUsersSetup.server().resolve("/management-suite/inbox"))
+                        HttpRequest.newBuilder(SharedBroker.httpUri().resolve("/management-suite/inbox"))
                                 .build(),
                         BodyHandlers.ofString())
                 .body();

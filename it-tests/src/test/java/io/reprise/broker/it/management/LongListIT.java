@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Lists of many queues: walked while queues come and go, and their first page (spec 5.1). A VPN of its own. */
@@ -84,6 +85,7 @@ class LongListIT extends ManagementSuite {
 
     /** Looked at in turns, so that what else the machine does is the same for both. */
     @Test
+    @Tag("bench")
     void showTheirFirstPageAsQuicklyAsAShortOne() {
         int queues = Campaign.queues();
         String ofTen = "SEMP/v2/monitor/msgVpns/short/queues";

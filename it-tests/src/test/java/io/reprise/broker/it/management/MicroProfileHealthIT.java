@@ -17,9 +17,11 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** On a server that has MicroProfile Health its management says how the broker fares (spec 5.6). Every other suite's server has none. */
+@Tag("system")
 class MicroProfileHealthIT {
     private static OwnServer own;
 

@@ -36,11 +36,6 @@ class MutatedRequestsIT extends ManagementSuite {
             "\\b\\w++(?:(?<=\\wException)(?<!TopicException|[cC]lientConnectException)|(?<=\\wError):)|at [\\w.$]+\\("
                     + "|\\b(?:org|io|com|java|jakarta)\\.[a-z]+\\.[\\w.]+[A-Z]|UT\\d{6}|RESTEASY\\d{6}|WFLY\\w+");
 
-    /** As many with the same chances each time find what a change has spoilt; the long run looks for what nobody knows. */
-    private static final int SHORT = 3_000;
-
-    private static final long SHORT_SEED = 53_334_615_490_703L;
-
     private final TreeMap<Integer, Integer> answers = new TreeMap<>();
     private final List<String> faults = new ArrayList<>();
     private final RawHttp http = new RawHttp(Api.root().getHost(), Api.root().getPort());
@@ -57,7 +52,7 @@ class MutatedRequestsIT extends ManagementSuite {
     @Test
     void areRefusedInOrderAndChangeNothing() throws IOException {
         int total = Campaign.mutations();
-        long seed = total > SHORT ? Campaign.seed() : Long.getLong("campaign.seed", SHORT_SEED);
+        long seed = Campaign.seed();
         Campaign.say("mutated requests, seed " + seed);
         Random random = new Random(seed);
         List<ApiOperation> operations = ApiDocument.operations().stream()

@@ -22,12 +22,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What callers are told while the database is gone, while the broker starts, and when another broker has taken over: temporary errors of the
  * catalogue, with {@code Retry-After}, in time, and nothing of what was refused has happened (spec 5.1, 5.2).
  */
+@Tag("system")
 class OutageErrorsIT {
     private static final String VPN = "SEMP/v2/config/msgVpns/default";
     private static final String MONITOR = "SEMP/v2/monitor/msgVpns/default/queues/";

@@ -1,6 +1,7 @@
 package io.reprise.broker.it.management;
 
 import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.process.JavaProcess;
 import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.server.ServerSettings;
@@ -39,6 +40,7 @@ final class OwnServer implements AutoCloseable {
         EmbeddedMariaDb database = EmbeddedMariaDb.startTemporary();
         WildFlyServer server = WildFlyServer.create(ServerSettings.in(Path.of("target", "it", folder))
                 .withConfiguration(configuration)
+                .withJavaOptions(JavaProcess.serverOptions())
                 .withDatabase(database)
                 .withProperty("reprise.web.push.allowedTargets", "127.0.0.1")
                 .withProperty("reprise.engine.leastMarkAge", "0")

@@ -16,9 +16,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The server is killed while messages are being posted: none is lost, and each attempt is counted once (spec 4.3, 5.2). */
+@Tag("system")
 class PushKillIT {
     private static final String CONFIG = "SEMP/v2/config/msgVpns/default/";
     private static final String MONITOR = "SEMP/v2/monitor/msgVpns/default/";

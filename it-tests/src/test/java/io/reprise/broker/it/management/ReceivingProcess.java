@@ -54,9 +54,14 @@ final class ReceivingProcess implements AutoCloseable {
     /** Arguments: the consumers' address, the header Authorization, options. */
     public static void main(String[] args) throws IOException, InterruptedException {
         HttpClient http = HttpClient.newHttpClient();
-        String made = post(http, args[0], args[1], args[2]);
-        String consumer = args[0] + "/" + found(CONSUMER, made).group(1);
-        Matcher message = found(MESSAGE, post(http, consumer + "/messages", args[1], "{\"max\":1}"));
+        String received;
+        // On a slow machine the consumer's idle time-out can pass before its first receive. That costs no attempt.
+        do {
+            String made = post(http, args[0], args[1], args[2]);
+            String consumer = args[0] + "/" + found(CONSUMER, made).group(1);
+            received = post(http, consumer + "/messages", args[1], "{\"max\":1,\"wait\":\"PT1M\"}");
+        } while (received.contains("not-found") || received.contains("consumer-ended"));
+        Matcher message = found(MESSAGE, received);
         System.out.println(HOLDS + message.group(3) + " " + message.group(1) + " " + message.group(2));
         System.out.flush();
         // Until it is killed; its parent's end is the end of its input.

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A main class of the tests in a virtual machine of its own, to be killed or to end by itself, and what it says. One thread.
@@ -23,10 +24,21 @@ public final class JavaProcess implements AutoCloseable {
         this.output = process.inputReader(StandardCharsets.UTF_8);
     }
 
+    /** The JVM options for a WildFly server that a test starts. */
+    public static String[] serverOptions() {
+        return Stream.concat(Stream.of("-Xms256m", "-Xmx512m", "-XX:MetaspaceSize=256m"), compilerOptions())
+                .toArray(String[]::new);
+    }
+
+    private static Stream<String> compilerOptions() {
+        return Stream.of(System.getProperty("test.jit.args", "").split(" ", -1)).filter(option -> !option.isEmpty());
+    }
+
     /** Starts it on the tests' own class path. */
     public static JavaProcess start(List<String> options, Class<?> main, List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(compilerOptions().toList());
         command.addAll(options);
         command.add("-Dslf4j.internal.verbosity=ERROR");
         command.add("-cp");

@@ -3,18 +3,12 @@ package io.reprise.broker.it.seam;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.campaign.Campaign;
-import io.reprise.broker.it.database.EmbeddedMariaDb;
-import io.reprise.broker.it.server.ApplicationUser;
-import io.reprise.broker.it.server.ServerConfiguration;
-import io.reprise.broker.it.server.ServerSettings;
-import io.reprise.broker.it.server.WildFlyServer;
-import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.suite.SharedBroker;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,9 +18,12 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.as.arquillian.api.ServerSetup;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -34,16 +31,14 @@ import org.junit.jupiter.api.Test;
  * Eight publishers at full speed on 50 topics; replays of the whole log start, are cancelled and start again on three queues all the while, whose
  * beans roll back at random. After its last start each queue gives each matching message once, in the log's order [spec 2.4].
  */
+@ArquillianTest
+@RunAsClient
+@ServerSetup(SharedBroker.class)
 class ReplaySeamIT {
     static final int TOPICS = 50;
     private static final int PUBLISHERS = 8;
     private static final Duration PATIENCE = Duration.ofMinutes(10);
-    private static final ApplicationUser ADMIN =
-            ApplicationUser.withGeneratedPassword("admin", "reprise-admin", "reprise-monitor", "reprise-client");
-
-    private static EmbeddedMariaDb database;
-    private static WildFlyServer server;
-    private static RepriseClient client;
+    private static final RepriseClient client = SharedBroker.client();
 
     /** A queue, and which topics it attracts. */
     private enum Queue {
@@ -77,37 +72,21 @@ class ReplaySeamIT {
         abstract boolean attracts(int topic);
     }
 
+    @Deployment(testable = false)
+    static WebArchive archive() {
+        return ShrinkWrap.create(WebArchive.class, "seam.war").addClasses(SeamAllBean.class, SeamOddBean.class, SeamSomeBean.class, SeamRecord.class, SeamServlet.class);
+    }
+
     @BeforeAll
-    static void start() {
-        database = EmbeddedMariaDb.startTemporary();
-        server = WildFlyServer.create(ServerSettings.in(Path.of("target", "it", "seam"))
-                .withConfiguration(ServerConfiguration.reprise())
-                .withDatabase(database)
-                .withMdbPool(10)
-                .withUser(ADMIN));
-        server.start();
-        server.management().deploy(BrokerEar.file());
-        client = new RepriseClient(server.httpUri(), ADMIN.name(), ADMIN.password());
-        client.awaitReady(PATIENCE);
+    static void createLogAndQueues() {
         client.createReplayLog("seam", Map.of("maxSpoolUsage", 10_000));
         for (Queue queue : Queue.values()) {
             client.createQueue(queue.queueName, Map.of());
             client.subscribe(queue.queueName, queue.filter);
         }
-        server.management()
-                .deploy(ShrinkWrap.create(WebArchive.class, "seam.war")
-                        .addPackage(ReplaySeamIT.class.getPackage())
-                        .deleteClass(ReplaySeamIT.class)
-                        .deleteClass(Queue.class));
         for (Queue queue : Queue.values()) {
             client.awaitConsumers(queue.queueName, 1, PATIENCE);
         }
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
-        database.close();
     }
 
     @Test
@@ -235,7 +214,7 @@ class ReplaySeamIT {
     }
 
     private static String call(String method, String path) {
-        URI uri = server.httpUri().resolve("/seam/" + path);
+        URI uri = SharedBroker.httpUri().resolve("/seam/" + path);
         HttpRequest request = HttpRequest.newBuilder(uri)
                 .timeout(PATIENCE)
                 .method(method, HttpRequest.BodyPublishers.noBody())

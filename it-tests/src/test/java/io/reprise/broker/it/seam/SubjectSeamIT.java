@@ -3,14 +3,9 @@ package io.reprise.broker.it.seam;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.campaign.Campaign;
-import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.seam.SeamConnection.Said;
-import io.reprise.broker.it.server.ApplicationUser;
-import io.reprise.broker.it.server.ServerConfiguration;
-import io.reprise.broker.it.server.ServerSettings;
-import io.reprise.broker.it.server.WildFlyServer;
-import io.reprise.broker.it.suite.BrokerEar;
-import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.suite.SharedBroker;
+import io.reprise.broker.it.suite.SuiteUsers;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -20,7 +15,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -34,7 +28,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterAll;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.as.arquillian.api.ServerSetup;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +41,9 @@ import org.junit.jupiter.api.Test;
  * One publisher at full speed for each of eight subjects, of guaranteed messages, of direct ones, or of both by chance; 200 subscribers, by
  * server-sent events and by WebSocket, that come, go and return at random [spec 3.1, 3.4]. Each stream is what {@link StreamCheck} allows.
  */
+@ArquillianTest
+@RunAsClient
+@ServerSetup(SharedBroker.class)
 class SubjectSeamIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final int SUBSCRIBERS = 200;
@@ -49,11 +51,7 @@ class SubjectSeamIT {
     private static final List<String> SUBJECTS =
             List.of("/seam/g0", "/seam/g1", "/seam/g2", "/seam/g3", "/seam/d0", "/seam/d1", "/seam/m0", "/seam/m1");
     private static final List<String> BEGUN = List.of("LIVE", "DATA_SYNC", "DATA_RESYNC");
-    private static final ApplicationUser ADMIN =
-            ApplicationUser.withGeneratedPassword("admin", "reprise-admin", "reprise-monitor", "reprise-client");
 
-    private static EmbeddedMariaDb database;
-    private static WildFlyServer server;
     private static URI root;
     private static String authorization;
 
@@ -62,26 +60,18 @@ class SubjectSeamIT {
     private final AtomicBoolean published = new AtomicBoolean();
     private final CompletableFuture<Map<String, Long>> lastSeqs = new CompletableFuture<>();
 
-    @BeforeAll
-    static void start() {
-        database = EmbeddedMariaDb.startTemporary();
-        server = WildFlyServer.create(ServerSettings.in(Path.of("target", "it", "subjects"))
-                .withConfiguration(ServerConfiguration.reprise())
-                .withDatabase(database)
-                .withUser(ADMIN));
-        server.start();
-        server.management().deploy(BrokerEar.file());
-        new RepriseClient(server.httpUri(), ADMIN.name(), ADMIN.password()).awaitReady(PATIENCE);
-        root = server.httpUri().resolve("/reprise/rest/");
-        authorization = "Basic "
-                + Base64.getEncoder()
-                        .encodeToString((ADMIN.name() + ":" + ADMIN.password()).getBytes(StandardCharsets.UTF_8));
+    /** Arquillian runs the server setup only for a class with a deployment. */
+    @Deployment(testable = false)
+    static WebArchive archive() {
+        return ShrinkWrap.create(WebArchive.class, "subjects.war").addClass(SeamRecord.class);
     }
 
-    @AfterAll
-    static void stop() {
-        server.close();
-        database.close();
+    @BeforeAll
+    static void locateBroker() {
+        root = SharedBroker.httpUri().resolve("/reprise/rest/");
+        authorization = "Basic "
+                + Base64.getEncoder()
+                        .encodeToString((SuiteUsers.SUITE.name() + ":" + SuiteUsers.SUITE.password()).getBytes(StandardCharsets.UTF_8));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.process.JavaProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -21,8 +22,10 @@ import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
 class WildFlyServerIT {
 
     private static final ApplicationUser ADMIN = ApplicationUser.withGeneratedPassword("admin", "reprise-admin");
@@ -45,6 +48,7 @@ class WildFlyServerIT {
                 database.password());
         server = WildFlyServer.create(ServerSettings.in(FOLDER.resolve("server"))
                 .withConfiguration(ServerConfiguration.reprise().with(orders).with(audit))
+                .withJavaOptions(JavaProcess.serverOptions())
                 .withDatabase(database)
                 .withMdbPool(45)
                 .withRecoveryEvery(1)

@@ -1,7 +1,6 @@
-package io.reprise.broker.it.adapter;
+package io.reprise.broker.it.suite;
 
 import io.reprise.broker.it.server.ServerManagement;
-import io.reprise.broker.it.suite.BrokerEar;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
 

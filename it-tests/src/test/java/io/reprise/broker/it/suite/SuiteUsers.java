@@ -1,0 +1,32 @@
+package io.reprise.broker.it.suite;
+
+import io.reprise.broker.it.adapter.probe.GuardedBean;
+import io.reprise.broker.it.server.ApplicationUser;
+import java.util.List;
+
+/** The users of the test servers: one per role and named after it, and {@code guest}, who has no role of the broker. */
+public final class SuiteUsers {
+    /** May configure, operate, monitor, send and receive. */
+    public static final ApplicationUser SUITE = ApplicationUser.withGeneratedPassword(
+            "suite", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client");
+
+    static final List<ApplicationUser> ALL = List.of(
+            SUITE,
+            ApplicationUser.withGeneratedPassword("admin", "reprise-admin"),
+            ApplicationUser.withGeneratedPassword("operator", "reprise-operator"),
+            ApplicationUser.withGeneratedPassword("monitor", "reprise-monitor"),
+            ApplicationUser.withGeneratedPassword("client", "reprise-client"),
+            ApplicationUser.withGeneratedPassword("browse", "reprise-browse"),
+            ApplicationUser.withGeneratedPassword("guest", "guests"),
+            new ApplicationUser(GuardedBean.USER, GuardedBean.PASSWORD, List.of("reprise-client")));
+
+    private SuiteUsers() {}
+
+    public static String password(String user) {
+        return ALL.stream()
+                .filter(each -> each.name().equals(user))
+                .findFirst()
+                .orElseThrow()
+                .password();
+    }
+}
