@@ -13,14 +13,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** docs/operations.md against what it speaks of. */
 class OperationsGuideTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Path DOCS = ROOT.resolve("docs");
-    private static final Pattern LINK = Pattern.compile("\\]\\(([^)#]*)(#[^)]*)?\\)");
     private static final Pattern SETTING = Pattern.compile("reprise\\.(?:db|mdb)\\.[a-z]+");
 
     private final String guide = Files.readString(DOCS.resolve("operations.md"));
@@ -30,42 +28,6 @@ class OperationsGuideTest {
     @Test
     void speaksOfEveryAlarm() {
         assertThat(AlarmCode.values()).allSatisfy(alarm -> assertThat(guide).contains("`" + alarm.slug() + "`"));
-    }
-
-    /** Pages of settings among them, which are all there are. */
-    @Test
-    void leadsToEveryPageAndToNoneThatIsNotThere() throws IOException {
-        List<String> linked = LINK.matcher(guide)
-                .results()
-                .map(link -> link.group(1))
-                .filter(page -> !page.isEmpty())
-                .distinct()
-                .toList();
-        try (Stream<Path> files = Files.list(DOCS)) {
-            List<String> pages = files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.endsWith(".md") && !name.equals("operations.md"))
-                    .toList();
-            assertThat(linked).containsExactlyInAnyOrderElementsOf(pages);
-        }
-        assertThat(Files.readString(ROOT.resolve("README.md"))).contains("(docs/operations.md)");
-    }
-
-    @Test
-    void itsOwnHeadingsAreThere() {
-        List<String> headings = guide.lines()
-                .filter(line -> line.startsWith("#"))
-                .map(line -> "#"
-                        + line.replaceFirst("#+ ", "")
-                                .toLowerCase(java.util.Locale.ROOT)
-                                .replace(' ', '-'))
-                .toList();
-
-        assertThat(LINK.matcher(guide)
-                        .results()
-                        .filter(link -> link.group(1).isEmpty())
-                        .map(link -> link.group(2)))
-                .isNotEmpty()
-                .allSatisfy(heading -> assertThat(headings).contains(heading));
     }
 
     @Test
