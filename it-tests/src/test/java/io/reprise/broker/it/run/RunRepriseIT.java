@@ -14,11 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The run as a user starts it: a process of its own, its output, its exit status. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("system")
 class RunRepriseIT {
 
     private static final int SIGINT = 2;

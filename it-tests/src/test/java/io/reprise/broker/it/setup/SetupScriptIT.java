@@ -24,9 +24,11 @@ import java.util.Map;
 import org.jboss.dmr.ModelNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The guide of docs/operations.md, step by step, on a WildFly as shipped: set up, used, and put back to what it was. */
+/** The guide of docs/installation.md, step by step, on a WildFly as shipped: set up, used, and put back to what it was. */
+@Tag("system")
 class SetupScriptIT {
     private static final Path FOLDER = Path.of("target", "it", "setup").toAbsolutePath();
     private static final String USER = "alice";
