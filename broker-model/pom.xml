@@ -35,7 +35,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- holds the pages under docs/ against the declarations; other modules' tests use it too -->
+            <!-- Test support for the other modules: documentation checks and random seeds -->
             <id>documentation-tests</id>
             <goals>
               <goal>test-jar</goal>
@@ -43,6 +43,8 @@
             <configuration>
               <includes>
                 <include>io/reprise/broker/model/documentation/**</include>
+                <include>io/reprise/broker/model/testing/**</include>
+                <include>META-INF/services/**</include>
               </includes>
             </configuration>
           </execution>
