@@ -2,10 +2,11 @@ package io.reprise.broker.web.request;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import jakarta.annotation.Priority;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
-import jakarta.ws.rs.container.PreMatching;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import java.util.Collections;
@@ -16,8 +17,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Refuses a request that says twice what its body is [RFC 9110 §5.3]: RESTEasy goes by the first, and its sender may have meant the other.
  * Stateless.
+ *
+ * <p>This must not be a pre-matching filter. RESTEasy injects those during the first request and lets concurrent requests use them before
+ * injection has finished. Other filters are injected at deployment.
  */
-@PreMatching
+@Priority(Priorities.AUTHENTICATION)
 public final class SingleHeaders implements ContainerRequestFilter {
     private static final List<String> HEADERS = List.of(HttpHeaders.CONTENT_TYPE, HttpHeaders.CONTENT_ENCODING);
 
