@@ -185,11 +185,11 @@ final class EventStream implements LiveConnection, WriteListener {
                 return false;
             }
             closed = true;
+            connections.remove(this);
             if (subscription != null) {
                 subscription.close();
             }
         }
-        connections.remove(this);
         return true;
     }
 

@@ -64,9 +64,8 @@ final class Binding {
 
     /** Binds it if it is not bound, and can be. */
     void bind(Supplier<MessageVpn> vpn) {
-        Flow current = flow;
-        if (bound && current != null && !current.endReason().isEmpty()) {
-            lost(current.endReason());
+        if (bound && !endReason().isEmpty()) {
+            lost(endReason());
         }
         if (bound || inFlight > 0) {
             return;
@@ -84,6 +83,11 @@ final class Binding {
         } catch (BrokerException refused) {
             lost(String.valueOf(refused.getMessage()));
         }
+    }
+
+    private String endReason() {
+        Flow current = flow;
+        return current == null ? "" : current.endReason();
     }
 
     /** It gives no messages until it is bound again. */
@@ -109,7 +113,9 @@ final class Binding {
         }
         try {
             Delivery taken = open.takeNow();
-            if (taken == null) {
+            if (taken == null && !endReason().isEmpty()) {
+                lost(endReason()); // an ended flow runs every wake-up at once, so waiting would spin
+            } else if (taken == null) {
                 waiting = true;
                 open.whenAvailable(wakeUp);
             }

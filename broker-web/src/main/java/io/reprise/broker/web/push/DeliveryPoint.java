@@ -218,10 +218,10 @@ final class DeliveryPoint {
     private void answered(Post post, PostOutcome how) {
         if (how instanceof PostOutcome.Unreached unreached) {
             post.target().unreachable(unreached.reason());
-            post.binding().session().giveBack(post.delivery());
             post.end();
             post.figures().forEach(PushFigures::unreached);
             posts.remove(post);
+            post.binding().session().giveBack(post.delivery());
             return;
         }
         post.target().reached();

@@ -134,8 +134,8 @@ final class Target {
         }
         down = false;
         lastReason = "";
-        figures.up();
         clearAlarm();
+        figures.up();
     }
 
     /** It can't be reached: nothing for {@code retryDelay}, another of its addresses then. */
@@ -153,7 +153,6 @@ final class Target {
         leftAloneUntilMillis = services.clock().millis()
                 + Duration.ofSeconds(settings.get(RestConsumerAttributes.RETRY_DELAY))
                         .toMillis();
-        figures.down(reason, services.clock().instant());
         services.alarms()
                 .raise(
                         AlarmCode.REST_CONSUMER_DOWN,
@@ -161,13 +160,14 @@ final class Target {
                         view.name().label(),
                         reason,
                         services.clock().instant());
+        figures.down(reason, services.clock().instant());
         lastReason = reason;
     }
 
     /** Nothing is posted to it any more. */
     void off() {
-        figures.off();
         clearAlarm();
+        figures.off();
     }
 
     private void clearAlarm() {

@@ -122,7 +122,10 @@ final class HttpConsumer {
         List<Held> taken = new ArrayList<>();
         BrokerException refusal = fill(taken, receive.max());
         if (taken.isEmpty() && refusal == null && clock.millis() < receive.deadlineMillis()) {
-            session.whenAvailable(work::signal);
+            // Without room, a backlog would run the wake-up at once. The calls that free room signal instead.
+            if (held.room() > 0) {
+                session.whenAvailable(work::signal);
+            }
         } else if (leaves(receive)) {
             if (taken.isEmpty() && refusal != null) {
                 receive.refuse(refusal);
@@ -182,6 +185,7 @@ final class HttpConsumer {
     /** Messages that could not be written to their client: it has not seen them, and they return uncounted. */
     void notReached(List<Held> lost) {
         lost.stream().filter(held::withdraw).forEach(message -> session.giveBack(message.delivery()));
+        work.signal();
     }
 
     /**
