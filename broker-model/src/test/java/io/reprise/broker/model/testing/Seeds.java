@@ -13,7 +13,8 @@ public final class Seeds {
     /** Returns the seed, which is constant within a JVM, and prints the option that reproduces it. */
     public static long seed() {
         long seed = parse(System.getProperty(PROPERTY, "1"));
-        System.out.println("Random seed: -D" + PROPERTY + "=" + seed);
+        // Standard output is the channel between a child JVM and its test.
+        System.err.println("Random seed: -D" + PROPERTY + "=" + seed);
         return seed;
     }
 
