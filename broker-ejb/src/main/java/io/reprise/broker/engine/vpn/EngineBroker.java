@@ -22,6 +22,7 @@ import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.VpnEndListeners;
 import io.reprise.broker.model.vpn.VpnName;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -305,6 +306,7 @@ public final class EngineBroker implements Broker {
         VpnLife life = life(name);
         VpnDeletion.run(life, expectedVersion);
         vpns.forget(life, STOP_LIMIT);
+        shared(VpnEndListeners.class, VpnEndListeners::new).vpnDeleted(name);
         try {
             connected().clearRemains(name);
         } catch (FencedException | StoreUnavailableException | BrokerException e) {
@@ -368,6 +370,7 @@ public final class EngineBroker implements Broker {
         cancel(historyWatch);
         cancel(bootDefinitions);
         vpns.close(drain, STOP_LIMIT);
+        shared(VpnEndListeners.class, VpnEndListeners::new).brokerStopped();
         Database connected = database;
         if (connected != null) {
             connected.close();

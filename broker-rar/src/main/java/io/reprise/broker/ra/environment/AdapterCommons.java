@@ -12,7 +12,7 @@ import io.reprise.broker.ra.xa.BranchRegistry;
  * its connection factory's must find each other's branches; and the broker ends with the last of them. Thread-safe.
  */
 public final class AdapterCommons {
-    private final BranchRegistry branches = new BranchRegistry();
+    private final BranchRegistry branches;
     private final AdapterHealth health;
     private final Activations activations;
     private final Alarms alarms;
@@ -20,6 +20,7 @@ public final class AdapterCommons {
     private int adapters;
 
     AdapterCommons(Broker broker) {
+        branches = broker.shared(BranchRegistry.class, BranchRegistry::new);
         health = new AdapterHealth(broker);
         activations = broker.shared(Activations.class, Activations::new);
         alarms = broker.shared(Alarms.class, Alarms::new);

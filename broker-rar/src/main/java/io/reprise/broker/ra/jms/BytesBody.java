@@ -62,7 +62,7 @@ final class BytesBody extends MessageFacade implements JmsBytesMessageFacade {
 
     @Override
     public boolean hasBody() {
-        return bytes.length > 0;
+        return (written == null ? bytes.length : written.size()) > 0;
     }
 
     @Override

@@ -4,17 +4,18 @@ import jakarta.jms.InvalidClientIDException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The client ids in use through one connection factory: each names one connection at a time [JMS 3.1 §6.1.2]. Thread-safe. */
+/** The client ids in use on one broker. Within a VPN each names one connection at a time [JMS 3.1 §6.1.2]. Thread-safe. */
 final class ClientIds {
-    private final Set<String> inUse = ConcurrentHashMap.newKeySet();
+    private final Set<Key> inUse = ConcurrentHashMap.newKeySet();
 
-    void take(String clientId) throws InvalidClientIDException {
-        if (!inUse.add(clientId)) {
+    private record Key(String vpnName, String clientId) {}
+
+    /** Reserves the id and returns the action that frees it. */
+    Runnable take(String vpnName, String clientId) throws InvalidClientIDException {
+        Key key = new Key(vpnName, clientId);
+        if (!inUse.add(key)) {
             throw new InvalidClientIDException("client id '" + clientId + "' is in use by another connection");
         }
-    }
-
-    void giveBack(String clientId) {
-        inUse.remove(clientId);
+        return () -> inUse.remove(key);
     }
 }

@@ -1,6 +1,5 @@
 package io.reprise.broker.ra.jms;
 
-import io.reprise.broker.model.delivery.Flow;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +37,8 @@ final class ClientSession {
         return work;
     }
 
-    void addConsumer(JmsConsumerInfo info, Flow flow) {
-        ConsumerLink link = new ConsumerLink(info, flow);
+    void addConsumer(ConsumerLink link) {
+        JmsConsumerInfo info = link.info();
         links.put(info.getId(), link);
         pumps.put(info.getId(), new ListenerPump(link, executor, dispatch, troubles));
     }

@@ -14,7 +14,6 @@ import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.ra.live.LiveFlow;
 import io.reprise.broker.ra.live.LivePlace;
 import io.reprise.broker.ra.live.LiveWish;
-import jakarta.jms.JMSException;
 import java.time.InstantSource;
 import java.util.List;
 import org.apache.qpid.jms.meta.JmsConnectionInfo;
@@ -30,7 +29,7 @@ final class ConsumerBinding {
     private final DurableSubscriptions subscriptions;
     private final JmsConnectionInfo connection;
     private final InstantSource clock;
-    private final TemporaryDestinations temporaries;
+    private volatile boolean noLocalUsed;
 
     /** @param clock from which relative times of replays count back */
     ConsumerBinding(
@@ -39,25 +38,22 @@ final class ConsumerBinding {
         this.subscriptions = subscriptions;
         this.connection = connection;
         this.clock = clock;
-        this.temporaries = new TemporaryDestinations(vpn);
     }
 
-    /** The connection's own. */
-    TemporaryDestinations temporaries() {
-        return temporaries;
+    /** Whether a {@code noLocal} subscription may depend on the ids of this connection's messages. */
+    boolean needsMessageIds() {
+        return noLocalUsed || connection.isExplicitClientID();
     }
 
     /**
      * Binds it, and asks for the replay that its destination's options want before it takes a message.
      *
-     * @throws JMSException if it asks for what is not built
      * @throws BrokerException if the engine refuses; then nothing has changed
      */
-    Flow bind(JmsConsumerInfo info) throws JMSException {
+    Flow bind(JmsConsumerInfo info) {
         DestinationOptions destination = DestinationOptions.of(info.getDestination());
         destination.replay().ifPresent(wish -> refuseReplay(info, wish));
         destination.live().ifPresent(wish -> refuseLive(info, wish));
-        refuseUnsupported(info);
         Flow flow = flow(info, destination);
         try {
             destination.replay().ifPresent(wish -> wish.ask(flow, clock));
@@ -75,7 +71,6 @@ final class ConsumerBinding {
         if (info.isDurable()) {
             return subscription(info, destination);
         }
-        temporaries.requireOwnTopic(destination.name());
         return destination
                 .live()
                 .map(wish -> live(info, destination, wish))
@@ -88,7 +83,6 @@ final class ConsumerBinding {
     }
 
     private Flow queue(JmsConsumerInfo info, DestinationOptions destination) {
-        temporaries.requireOwnQueue(destination.name());
         return bind(EndpointKind.QUEUE, EndpointName.of(destination.name()).text(), selector(info), List.of());
     }
 
@@ -146,24 +140,19 @@ final class ConsumerBinding {
                 kind, name, connection.getClientId(), selector, Prefetch.INHERIT, RedeliveryOverride.NONE, topics));
     }
 
-    private static String selector(JmsConsumerInfo info) {
-        String selector = info.getSelector();
-        return selector == null ? "" : selector.strip();
+    /** The consumer's selector, narrowed for {@code noLocal}, which is defined only for topics. */
+    private String selector(JmsConsumerInfo info) {
+        String selector = info.getSelector() == null ? "" : info.getSelector().strip();
+        if (!info.isNoLocal() || info.getDestination().isQueue()) {
+            return selector;
+        }
+        noLocalUsed = true;
+        vpn.selector(selector); // A syntax error must refer to the application's own text.
+        String notLocal = MessageIds.notFrom(connection, info.isDurable());
+        return selector.isEmpty() ? notLocal : "(" + notLocal + ") AND (" + selector + ")";
     }
 
     private @Nullable String explicitClientId() {
         return connection.isExplicitClientID() ? connection.getClientId() : null;
-    }
-
-    private static void refuseUnsupported(JmsConsumerInfo info) throws JMSException {
-        if (info.isBrowser()) {
-            throw JmsErrors.notSupported("browsing " + info.getDestination());
-        }
-        if (info.isConnectionConsumer()) {
-            throw JmsErrors.notSupported("connection consumer of " + info.getDestination());
-        }
-        if (info.isNoLocal()) {
-            throw JmsErrors.notSupported("noLocal on " + info.getDestination());
-        }
     }
 }

@@ -27,14 +27,26 @@ final class ConsumerLink {
     private final JmsConsumerInfo info;
     private final Flow flow;
     private final DeliverySession line;
+    private final ConnectionResources resources;
+    private final Runnable unbind;
     private final Set<ClientDelivery> unsettled = new LinkedHashSet<>();
     private boolean closing;
     private volatile boolean released;
 
-    ConsumerLink(JmsConsumerInfo info, Flow flow) {
+    ConsumerLink(JmsConsumerInfo info, Flow flow, ConnectionResources resources) {
         this.info = info;
         this.flow = flow;
         this.line = flow.openSession();
+        this.resources = resources;
+        this.unbind = unbinding(flow, line);
+        resources.addIfLeaked(unbind);
+    }
+
+    private static Runnable unbinding(Flow flow, DeliverySession line) {
+        return () -> {
+            flow.close();
+            line.close();
+        };
     }
 
     JmsConsumerInfo info() {
@@ -163,6 +175,7 @@ final class ConsumerLink {
             ended = closing && unsettled.isEmpty();
         }
         if (ended) {
+            resources.remove(unbind);
             line.close();
         }
     }

@@ -5,8 +5,6 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.topic.TopicName;
 import org.apache.qpid.jms.JmsDestination;
 import org.apache.qpid.jms.JmsTemporaryDestination;
-import org.apache.qpid.jms.JmsTemporaryQueue;
-import org.apache.qpid.jms.JmsTemporaryTopic;
 import org.jspecify.annotations.Nullable;
 
 /** Destinations and the topics they stand for: a queue is its network topic [spec 1.2]. */
@@ -34,10 +32,10 @@ public final class Destinations {
     public static JmsDestination of(TopicName topic) {
         if (topic.isQueueTopic()) {
             String queue = topic.queueName();
-            return EndpointName.isTemporary(queue) ? new JmsTemporaryQueue(queue) : new RepriseQueue(queue);
+            return EndpointName.isTemporary(queue) ? new RepriseTemporaryQueue(queue, null) : new RepriseQueue(queue);
         }
         return TopicName.isTemporary(topic.text())
-                ? new JmsTemporaryTopic(topic.text())
+                ? new RepriseTemporaryTopic(topic.text(), null)
                 : new RepriseTopic(topic.text());
     }
 

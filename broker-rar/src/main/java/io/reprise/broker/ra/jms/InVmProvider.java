@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import org.apache.qpid.jms.JmsTemporaryDestination;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.qpid.jms.message.JmsInboundMessageDispatch;
 import org.apache.qpid.jms.message.JmsOutboundMessageDispatch;
 import org.apache.qpid.jms.meta.JmsConnectionInfo;
@@ -35,31 +35,28 @@ final class InVmProvider extends ImmediateProvider implements ListenerPump.Troub
     private final MessageVpn vpn;
     private final ConsumerBinding binding;
     private final JmsConnectionInfo connection;
-    private final @Nullable ClientIds clientIds;
     private final Executor executor;
     private final ConnectionSettings settings;
     private final BranchSeat branch = new BranchSeat();
     private final Map<JmsSessionId, ClientSession> sessions = new ConcurrentHashMap<>();
-    private @Nullable String takenClientId;
+    private final ConnectionResources resources = new ConnectionResources();
+    private final AtomicLong asyncSendIds = new AtomicLong();
 
     /**
      * A provider for one connection.
      *
-     * @param clientIds holds each client id to one connection; null where somebody else does
      * @param executor runs wake-ups of listeners, and outcomes of sends and acknowledgements not waited for
      */
     InVmProvider(
             MessageVpn vpn,
             ConsumerBinding binding,
             JmsConnectionInfo connection,
-            @Nullable ClientIds clientIds,
             Executor executor,
             ConnectionSettings settings) {
         super(vpn.name(), new MessageFactory(settings.allowList()));
         this.vpn = vpn;
         this.binding = binding;
         this.connection = connection;
-        this.clientIds = clientIds;
         this.executor = executor;
         this.settings = settings;
     }
@@ -72,47 +69,57 @@ final class InVmProvider extends ImmediateProvider implements ListenerPump.Troub
         return settings.allowList();
     }
 
-    ConnectionBranch branch() {
+    BranchSeat branch() {
         return branch;
     }
 
-    /** Holds a client id for this connection until it is closed. */
-    void takeClientId(String clientId) throws JMSException {
-        if (clientIds != null) {
-            clientIds.take(clientId);
-            takenClientId = clientId;
-        }
+    MessageVpn vpn() {
+        return vpn;
+    }
+
+    JmsConnectionInfo connectionInfo() {
+        return connection;
+    }
+
+    ConnectionResources resources() {
+        return resources;
+    }
+
+    boolean needsMessageIds() {
+        return binding.needsMessageIds();
     }
 
     @Override
     public void create(JmsResource resource, AsyncResult request) {
         run(request, () -> {
-            if (resource instanceof JmsSessionInfo info) {
-                addSession(info);
-            } else if (resource instanceof JmsConsumerInfo info) {
+            if (resource instanceof JmsConsumerInfo info) {
                 addConsumer(info);
             } else if (resource instanceof JmsProducerInfo info) {
                 requireDestination(info);
             } else if (resource instanceof JmsTransactionInfo info) {
                 markBegun(info);
-            } else if (resource instanceof JmsTemporaryDestination destination) {
-                binding.temporaries().create(destination);
             }
         });
     }
 
-    private void addSession(JmsSessionInfo info) throws JMSException {
-        AcknowledgeMode mode = AcknowledgeMode.of(info.getAcknowledgementMode());
-        MessageVpn own = vpn.named(connection.getClientId());
-        SessionWork work = new SessionWork(own, branch, mode, executor);
-        sessions.put(info.getId(), new ClientSession(work, executor, this::dispatch, this));
+    /** Prepares for a session that the library is about to create. */
+    void addSession(JmsSessionId id, AcknowledgeMode mode, BranchSeat seat) throws JMSException {
+        try {
+            SessionWork work = new SessionWork(vpn.named(connection.getClientId()), seat, mode, executor);
+            sessions.put(id, new ClientSession(work, executor, this::dispatch, this));
+        } catch (BrokerException e) {
+            throw JmsErrors.of(e);
+        }
     }
 
     private void addConsumer(JmsConsumerInfo info) throws JMSException {
         if (info.isConnectionConsumer()) {
-            throw JmsErrors.notSupported("connection consumer of " + info.getDestination());
+            // An optional facility. The type is the one that JMS 3.1 §9.2 requires of a QueueConnection.
+            throw new jakarta.jms.IllegalStateException(
+                    "Cannot create a connection consumer; use a message listener or a message-driven bean",
+                    ErrorCode.NOT_SUPPORTED.slug());
         }
-        session(info.getParentId()).addConsumer(info, binding.bind(info));
+        session(info.getParentId()).addConsumer(new ConsumerLink(info, binding.bind(info), resources));
     }
 
     private static void requireDestination(JmsProducerInfo info) {
@@ -158,8 +165,6 @@ final class InVmProvider extends ImmediateProvider implements ListenerPump.Troub
                 if (session != null) {
                     session.removeConsumer(info.getId());
                 }
-            } else if (resource instanceof JmsTemporaryDestination destination) {
-                binding.temporaries().delete(destination);
             }
         });
     }
@@ -172,7 +177,11 @@ final class InVmProvider extends ImmediateProvider implements ListenerPump.Troub
                 work.send(message(envelope));
                 envelope.getMessage().onSendComplete(); // the application may change it again
             });
-        } else if (work.sendsAlone() || isDirect(envelope)) {
+            return;
+        }
+        // The library matches completions by this id, but numbers each producer's messages from 1.
+        envelope.setDispatchId(asyncSendIds.incrementAndGet());
+        if (work.sendsAlone() || isDirect(envelope)) {
             sendWithCompletion(envelope, work, request);
         } else {
             run(request, () -> work.send(message(envelope)));
@@ -292,7 +301,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerPump.Troub
         envelope.setConsumerId(consumer.getId());
         envelope.setConsumerInfo(consumer);
         envelope.setProviderHint(delivery);
-        envelope.setMessage(InboundMessages.unsealed(delivery.delivery(), settings.allowList()));
+        envelope.setMessage(BodilessMessage.wrap(InboundMessages.unsealed(delivery.delivery(), settings.allowList())));
         listener().onInboundMessage(envelope);
     }
 
@@ -309,11 +318,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerPump.Troub
     @Override
     public void close() {
         List.copyOf(sessions.keySet()).forEach(this::closeSession);
-        binding.temporaries().deleteAll();
-        if (clientIds != null && takenClientId != null) {
-            clientIds.giveBack(takenClientId);
-            takenClientId = null;
-        }
+        resources.closed();
     }
 
     private void closeSession(JmsSessionId id) {

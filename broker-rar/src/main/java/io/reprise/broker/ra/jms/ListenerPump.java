@@ -76,7 +76,7 @@ final class ListenerPump {
     }
 
     private synchronized @Nullable ClientDelivery next() throws JMSException {
-        if (!wanted || asleep || link.isClosing() || link.hasBuffered()) {
+        if (!wanted || asleep || !link.info().isListener() || link.isClosing() || link.hasBuffered()) {
             return null;
         }
         ClientDelivery delivery = link.receiveNow();

@@ -62,7 +62,8 @@ final class MapBody extends MessageFacade implements JmsMapMessageFacade {
 
     @Override
     public boolean hasBody() {
-        return !entries().isEmpty();
+        // An empty map is stored in one byte, so a longer body need not be decoded.
+        return (stored != null && stored.length > 1) || !entries().isEmpty();
     }
 
     @Override

@@ -1,22 +1,26 @@
 package io.reprise.broker.ra.jms;
 
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.VpnEndListeners;
 import jakarta.jms.ConnectionMetaData;
+import jakarta.jms.InvalidClientIDException;
 import jakarta.jms.JMSException;
 import jakarta.jms.QueueSession;
 import jakarta.jms.Session;
-import jakarta.jms.TemporaryQueue;
-import jakarta.jms.TemporaryTopic;
 import jakarta.jms.TopicSession;
+import java.lang.ref.WeakReference;
 import java.time.InstantSource;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.apache.qpid.jms.JmsConnection;
+import org.apache.qpid.jms.JmsSession;
 import org.apache.qpid.jms.JmsTemporaryDestination;
 import org.apache.qpid.jms.meta.JmsConnectionId;
 import org.apache.qpid.jms.meta.JmsConnectionInfo;
+import org.apache.qpid.jms.meta.JmsSessionId;
 import org.apache.qpid.jms.policy.JmsDefaultPrefetchPolicy;
 import org.jspecify.annotations.Nullable;
 
@@ -24,17 +28,26 @@ import org.jspecify.annotations.Nullable;
  * A connection to a VPN in this JVM. It runs one thread of the client library's own, for its exception listener; that one has the
  * loader of this class as context, so that a pooled connection doesn't hold an application's.
  */
-public final class RepriseConnection extends JmsConnection {
+public sealed class RepriseConnection extends JmsConnection permits RepriseXaConnection {
     private final JmsConnectionInfo info;
     private final InVmProvider provider;
     private final StartGate gate = new StartGate();
-    private final Set<JmsTemporaryDestination> temporaries = ConcurrentHashMap.newKeySet();
+    private final TemporaryDestinations temporaries = new TemporaryDestinations();
 
-    private RepriseConnection(JmsConnectionInfo info, InVmProvider provider) throws JMSException {
-        super(info, provider);
-        this.info = info;
+    /** Null on a pooled connection, which shares its client id with the rest of the pool. */
+    private @Nullable ClientIds clientIds;
+
+    RepriseConnection(InVmProvider provider) throws JMSException {
+        super(provider.connectionInfo(), provider);
+        this.info = provider.connectionInfo();
         this.provider = provider;
+        provider.resources().add(temporaries::deleteAll);
         adoptMessageFactory();
+    }
+
+    /** Constructs a plain or an XA connection. */
+    interface Constructor<C extends RepriseConnection> {
+        C over(InVmProvider provider) throws JMSException;
     }
 
     /**
@@ -45,21 +58,21 @@ public final class RepriseConnection extends JmsConnection {
      */
     public static RepriseConnection open(MessageVpn vpn, ConnectionSettings settings, Executor executor)
             throws JMSException {
-        return open(vpn, settings, null, executor);
+        return open(vpn, settings, executor, RepriseConnection::new);
     }
 
-    static RepriseConnection open(
-            MessageVpn vpn, ConnectionSettings settings, @Nullable ClientIds clientIds, Executor executor)
+    static <C extends RepriseConnection> C open(
+            MessageVpn vpn, ConnectionSettings settings, Executor executor, Constructor<C> constructor)
             throws JMSException {
         JmsConnectionInfo info = info(settings);
         ConsumerBinding binding =
                 new ConsumerBinding(vpn, new DurableSubscriptions(vpn.endpoints()), info, InstantSource.system());
-        InVmProvider provider = new InVmProvider(vpn, binding, info, clientIds, executor, settings);
+        InVmProvider provider = new InVmProvider(vpn, binding, info, executor, settings);
         Thread thread = Thread.currentThread();
         ClassLoader loader = thread.getContextClassLoader();
         thread.setContextClassLoader(RepriseConnection.class.getClassLoader());
         try {
-            return new RepriseConnection(info, provider);
+            return constructor.over(provider);
         } finally {
             thread.setContextClassLoader(loader);
         }
@@ -71,7 +84,7 @@ public final class RepriseConnection extends JmsConnection {
         String clientId = settings.clientId();
         info.setClientId(clientId == null ? id : clientId, clientId != null);
         info.setUseDaemonThread(true);
-        info.setMessageIDPolicy(MessageIds.POLICY);
+        info.setMessageIDPolicy(new MessageIds(info));
         JmsDefaultPrefetchPolicy pullOnly = new JmsDefaultPrefetchPolicy();
         pullOnly.setAll(0);
         info.setPrefetchPolicy(pullOnly);
@@ -94,28 +107,86 @@ public final class RepriseConnection extends JmsConnection {
         return provider.branch();
     }
 
+    InVmProvider provider() {
+        return provider;
+    }
+
+    StartGate gate() {
+        return gate;
+    }
+
+    TemporaryDestinations temporaries() {
+        return temporaries;
+    }
+
+    /**
+     * Registers a connection that no pool manages. Its client id is reserved, its exception listener is notified when the VPN ends,
+     * and it is released if the application drops it. The broker references it only weakly.
+     */
+    synchronized void registerWith(Broker broker) throws JMSException {
+        ConnectionResources resources = provider.resources();
+        String vpnName = provider.vpn().name();
+        clientIds = broker.shared(ClientIds.class, ClientIds::new);
+        resources.addIfLeaked(LibraryThreads.of(this)::shutdown);
+        resources.add(broker.shared(VpnEndListeners.class, VpnEndListeners::new)
+                .add(vpnName, reportTo(new WeakReference<>(this))));
+        String description = "Connection " + info.getClientId() + " to VPN '" + vpnName + "', opened by thread '"
+                + Thread.currentThread().getName() + "',";
+        resources.add(LeakDetector.of(broker).watch(this, description, resources::leaked)::cancel);
+        if (info.isExplicitClientID()) {
+            reserve(info.getClientId());
+        }
+    }
+
+    private static Consumer<BrokerException> reportTo(WeakReference<RepriseConnection> reference) {
+        return reason -> {
+            RepriseConnection connection = reference.get();
+            if (connection != null) {
+                connection.onAsyncException(JmsErrors.of(reason));
+            }
+        };
+    }
+
+    /**
+     * Creates a session.
+     *
+     * @param owner the temporary destinations of the connection as the application sees it; the caller deletes them
+     */
+    public JmsSession createSession(int sessionMode, Domain domain, TemporaryDestinations owner) throws JMSException {
+        JmsSessionId id = openSession(sessionMode, provider.branch());
+        return started(new RepriseSession(this, id, sessionMode, domain, owner));
+    }
+
     @Override
-    public Session createSession(boolean transacted, int acknowledgeMode) throws JMSException {
+    public Session createSession(boolean transacted, int mode) throws JMSException {
+        checkClosedOrFailed();
+        return createSession(getSessionAcknowledgeMode(transacted, mode), Domain.ANY, temporaries);
+    }
+
+    @Override
+    public QueueSession createQueueSession(boolean transacted, int mode) throws JMSException {
+        checkClosedOrFailed();
+        return createSession(getSessionAcknowledgeMode(transacted, mode), Domain.QUEUE, temporaries);
+    }
+
+    @Override
+    public TopicSession createTopicSession(boolean transacted, int mode) throws JMSException {
+        checkClosedOrFailed();
+        return createSession(getSessionAcknowledgeMode(transacted, mode), Domain.TOPIC, temporaries);
+    }
+
+    JmsSessionId openSession(int sessionMode, BranchSeat seat) throws JMSException {
         establish();
-        int mode = getSessionAcknowledgeMode(transacted, acknowledgeMode);
-        AcknowledgeMode.of(mode);
-        RepriseSession session = new RepriseSession(this, getNextSessionId(), mode, provider, gate);
+        JmsSessionId id = getNextSessionId();
+        provider.addSession(id, AcknowledgeMode.of(sessionMode), seat);
+        return id;
+    }
+
+    <S extends RepriseSession> S started(S session) throws JMSException {
         if (isStarted()) {
             session.startDelivery();
         }
         return session;
-    }
-
-    @Override
-    public QueueSession createQueueSession(boolean transacted, int acknowledgeMode) throws JMSException {
-        establish();
-        return super.createQueueSession(transacted, acknowledgeMode);
-    }
-
-    @Override
-    public TopicSession createTopicSession(boolean transacted, int acknowledgeMode) throws JMSException {
-        establish();
-        return super.createTopicSession(transacted, acknowledgeMode);
     }
 
     @Override
@@ -135,40 +206,37 @@ public final class RepriseConnection extends JmsConnection {
         }
     }
 
+    /** The session checks ownership by name, so that the owner can also consume from a copy such as JMSReplyTo. */
     @Override
-    protected TemporaryQueue createTemporaryQueue() throws JMSException {
-        TemporaryQueue queue = super.createTemporaryQueue();
-        temporaries.add((JmsTemporaryDestination) queue);
-        return queue;
-    }
-
-    @Override
-    protected TemporaryTopic createTemporaryTopic() throws JMSException {
-        TemporaryTopic topic = super.createTemporaryTopic();
-        temporaries.add((JmsTemporaryDestination) topic);
-        return topic;
-    }
-
-    @Override
-    protected void deleteTemporaryDestination(JmsTemporaryDestination destination) throws JMSException {
-        super.deleteTemporaryDestination(destination);
-        temporaries.remove(destination);
-    }
+    protected void checkConsumeFromTemporaryDestination(JmsTemporaryDestination destination) {}
 
     /** As its close would, for who goes on with it: a pool. Its sessions must be closed. */
     public void deleteTemporaryDestinations() throws JMSException {
-        for (JmsTemporaryDestination destination : temporaries) {
-            deleteTemporaryDestination(destination);
-        }
+        temporaries.deleteAll();
+    }
+
+    @Override
+    public synchronized @Nullable String getClientID() throws JMSException {
+        checkClosedOrFailed();
+        return isExplicitClientID() ? info.getClientId() : super.getClientID();
     }
 
     @Override
     public synchronized void setClientID(String clientId) throws JMSException {
         checkClosedOrFailed();
-        if (!isConnected() && !isExplicitClientID() && clientId != null) {
-            provider.takeClientId(clientId);
+        if (!isConnected() && !isExplicitClientID()) {
+            reserve(clientId);
         }
         super.setClientID(clientId);
+    }
+
+    private void reserve(@Nullable String clientId) throws InvalidClientIDException {
+        if (clientId == null || clientId.isBlank()) {
+            throw new InvalidClientIDException("A client id must not be null or blank");
+        }
+        if (clientIds != null) {
+            provider.resources().add(clientIds.take(provider.vpn().name(), clientId));
+        }
     }
 
     /**
@@ -182,9 +250,6 @@ public final class RepriseConnection extends JmsConnection {
         }
         String clientId = info.getClientId();
         boolean explicit = info.isExplicitClientID();
-        if (explicit) {
-            provider.takeClientId(clientId);
-        }
         info.setClientId(clientId, false);
         super.setClientID(clientId);
         info.setClientId(clientId, explicit);

@@ -5,23 +5,29 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.Login;
 import jakarta.jms.Connection;
-import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
+import jakarta.jms.QueueConnection;
+import jakarta.jms.TopicConnection;
+import jakarta.jms.XAConnection;
+import jakarta.jms.XAJMSContext;
+import jakarta.jms.XAQueueConnection;
+import jakarta.jms.XAQueueConnectionFactory;
+import jakarta.jms.XATopicConnection;
+import jakarta.jms.XATopicConnectionFactory;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import org.apache.qpid.jms.JmsContext;
 import org.apache.qpid.jms.exceptions.JmsExceptionSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Connections to one VPN of a broker in this JVM, without a container. Thread-safe. */
-public final class RepriseConnectionFactory implements ConnectionFactory {
+public final class RepriseConnectionFactory implements XAQueueConnectionFactory, XATopicConnectionFactory {
     private final Supplier<? extends Broker> broker;
     private final String vpnName;
     private final ConnectionSettings settings;
     private final Executor executor;
-    private final ClientIds clientIds = new ClientIds();
 
     /**
      * A factory.
@@ -67,20 +73,101 @@ public final class RepriseConnectionFactory implements ConnectionFactory {
     public JMSContext createContext(@Nullable String userName, @Nullable String password, int sessionMode) {
         try {
             AcknowledgeMode.of(sessionMode);
-            return new JmsContext(open(userName, password), sessionMode);
+            return new RepriseContext(open(userName, password), sessionMode);
         } catch (JMSException e) {
             throw runtimeException(e);
         }
     }
 
+    @Override
+    public QueueConnection createQueueConnection() throws JMSException {
+        return open(null, null);
+    }
+
+    @Override
+    public QueueConnection createQueueConnection(@Nullable String userName, @Nullable String password) throws JMSException {
+        return open(userName, password);
+    }
+
+    @Override
+    public TopicConnection createTopicConnection() throws JMSException {
+        return open(null, null);
+    }
+
+    @Override
+    public TopicConnection createTopicConnection(@Nullable String userName, @Nullable String password) throws JMSException {
+        return open(userName, password);
+    }
+
+    @Override
+    public XAConnection createXAConnection() throws JMSException {
+        return openXa(null, null);
+    }
+
+    @Override
+    public XAConnection createXAConnection(@Nullable String userName, @Nullable String password) throws JMSException {
+        return openXa(userName, password);
+    }
+
+    @Override
+    public XAQueueConnection createXAQueueConnection() throws JMSException {
+        return openXa(null, null);
+    }
+
+    @Override
+    public XAQueueConnection createXAQueueConnection(@Nullable String userName, @Nullable String password) throws JMSException {
+        return openXa(userName, password);
+    }
+
+    @Override
+    public XATopicConnection createXATopicConnection() throws JMSException {
+        return openXa(null, null);
+    }
+
+    @Override
+    public XATopicConnection createXATopicConnection(@Nullable String userName, @Nullable String password) throws JMSException {
+        return openXa(userName, password);
+    }
+
+    @Override
+    public XAJMSContext createXAContext() {
+        return createXAContext(null, null);
+    }
+
+    @Override
+    public XAJMSContext createXAContext(@Nullable String userName, @Nullable String password) {
+        return new RepriseXaContext(SessionContext.call(() -> openXa(userName, password)));
+    }
+
     private RepriseConnection open(@Nullable String userName, @Nullable String password) throws JMSException {
+        return open(userName, password, current -> RepriseConnection::new);
+    }
+
+    private RepriseXaConnection openXa(@Nullable String userName, @Nullable String password) throws JMSException {
+        return open(userName, password, current -> provider -> new RepriseXaConnection(provider, current));
+    }
+
+    private <C extends RepriseConnection> C open(
+            @Nullable String userName, @Nullable String password, Function<Broker, RepriseConnection.Constructor<C>> kind)
+            throws JMSException {
         try {
             Broker current = broker.get();
             ClientIdentity client =
                     new Login(userName == null ? "" : userName, password == null ? "" : password).identity(current);
-            return RepriseConnection.open(current.vpn(vpnName, client), settings, clientIds, executor);
+            C connection = RepriseConnection.open(current.vpn(vpnName, client), settings, executor, kind.apply(current));
+            register(connection, current);
+            return connection;
         } catch (BrokerException e) {
             throw JmsErrors.of(e);
+        }
+    }
+
+    private static void register(RepriseConnection connection, Broker broker) throws JMSException {
+        try {
+            connection.registerWith(broker);
+        } catch (JMSException e) {
+            connection.close();
+            throw e;
         }
     }
 

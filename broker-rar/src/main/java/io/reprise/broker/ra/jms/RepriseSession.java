@@ -5,79 +5,123 @@ import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import jakarta.jms.Destination;
+import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.QueueBrowser;
+import jakarta.jms.QueueReceiver;
+import jakarta.jms.QueueSender;
+import jakarta.jms.TemporaryQueue;
+import jakarta.jms.TemporaryTopic;
 import jakarta.jms.Topic;
+import jakarta.jms.TopicPublisher;
 import jakarta.jms.TopicSubscriber;
-import org.apache.qpid.jms.JmsConnection;
 import org.apache.qpid.jms.JmsDestination;
 import org.apache.qpid.jms.JmsMessageConsumer;
-import org.apache.qpid.jms.JmsSession;
 import org.apache.qpid.jms.message.JmsMessageTransformation;
+import org.apache.qpid.jms.meta.JmsConsumerId;
 import org.apache.qpid.jms.meta.JmsSessionId;
 import org.jspecify.annotations.Nullable;
 
-/** A session of ours: its destinations are ours, and what isn't built is refused when it is asked for. */
-final class RepriseSession extends JmsSession {
+/** A session that uses this broker's destinations, consumers and browsers, and enforces its {@link Domain}. */
+class RepriseSession extends SendingSession {
     private final InVmProvider provider;
     private final StartGate gate;
+    private final Domain domain;
+    private final TemporaryDestinations temporaries;
 
     RepriseSession(
-            JmsConnection connection, JmsSessionId id, int acknowledgeMode, InVmProvider provider, StartGate gate)
+            RepriseConnection connection,
+            JmsSessionId id,
+            int acknowledgeMode,
+            Domain domain,
+            TemporaryDestinations temporaries)
             throws JMSException {
         super(connection, id, acknowledgeMode);
-        this.provider = provider;
-        this.gate = gate;
+        this.provider = connection.provider();
+        this.gate = connection.gate();
+        this.domain = domain;
+        this.temporaries = temporaries;
     }
 
     StartGate gate() {
         return gate;
     }
 
+    JmsConsumerId nextConsumerId() {
+        return getNextConsumerId();
+    }
+
     void startDelivery() throws JMSException {
         start();
     }
 
-    @Override
-    public Queue createQueue(String queueName) throws JMSException {
-        checkClosed();
-        return new RepriseQueue(queueName);
+    boolean isDelivering() {
+        return isStarted();
     }
 
     @Override
-    public Topic createTopic(String topicName) throws JMSException {
+    public Queue createQueue(String name) throws JMSException {
         checkClosed();
-        return new RepriseTopic(topicName);
+        domain.requireQueues();
+        return new RepriseQueue(requireName("queue", name));
     }
 
     @Override
-    public QueueBrowser createBrowser(Queue queue) throws JMSException {
-        return createBrowser(queue, null);
+    public TemporaryQueue createTemporaryQueue() throws JMSException {
+        checkClosed();
+        domain.requireQueues();
+        return temporaries.createQueue(provider.vpn());
+    }
+
+    @Override
+    public Topic createTopic(String name) throws JMSException {
+        checkClosed();
+        domain.requireTopics();
+        return new RepriseTopic(requireName("topic", name));
+    }
+
+    @Override
+    public TemporaryTopic createTemporaryTopic() throws JMSException {
+        checkClosed();
+        domain.requireTopics();
+        return temporaries.createTopic();
+    }
+
+    @Override
+    public MessageProducer createProducer(@Nullable Destination destination) throws JMSException {
+        domain.require(destination);
+        return super.createProducer(destination == null ? null : resolve(destination));
+    }
+
+    @Override
+    public QueueSender createSender(@Nullable Queue queue) throws JMSException {
+        domain.requireQueues();
+        return super.createSender(queue == null ? null : (Queue) resolve(queue));
+    }
+
+    @Override
+    public TopicPublisher createPublisher(@Nullable Topic topic) throws JMSException {
+        domain.requireTopics();
+        return super.createPublisher(topic == null ? null : (Topic) resolve(topic));
     }
 
     @Override
     public QueueBrowser createBrowser(Queue queue, @Nullable String selector) throws JMSException {
-        RepriseQueue ours = new RepriseQueue(ours(queue).getAddress());
-        refuseReplayOf(ours);
+        domain.requireQueues();
+        RepriseQueue ours = new RepriseQueue(resolve(queue).getAddress());
         String wanted = selector == null || selector.isBlank() ? null : selector.strip();
         browse(ours, wanted);
         return new RepriseBrowser(this, ours, wanted);
     }
 
-    private static void refuseReplayOf(RepriseQueue browsed) throws JMSException {
-        try {
-            DestinationOptions.refuse(browsed, ErrorCode.REPLAY_BROWSER, "browsing");
-        } catch (BrokerException e) {
-            throw JmsErrors.of(e);
-        }
-    }
-
-    /** Begins to look at a queue; refused if there is none, or the selector is none. */
+    /** Starts to browse; fails if the queue is missing or has options, or the selector is invalid. */
     Browse browse(RepriseQueue queue, @Nullable String selector) throws JMSException {
         try {
+            DestinationOptions.refuse(queue, ErrorCode.REPLAY_BROWSER, "browsing");
             return provider.browse(queue.getQueueName(), selector == null ? "" : selector);
         } catch (BrokerException e) {
             throw JmsErrors.of(e);
@@ -89,39 +133,94 @@ final class RepriseSession extends JmsSession {
     }
 
     @Override
-    public MessageConsumer createConsumer(Destination destination, @Nullable String selector, boolean noLocal)
-            throws JMSException {
-        return started(new PlainConsumer(getNextConsumerId(), this, ours(destination), selector, noLocal));
+    public RepriseConsumer createConsumer(Destination destination, @Nullable String selector, boolean noLocal) throws JMSException {
+        domain.require(destination);
+        return new RepriseConsumer(this, consumable(destination), null, selector, noLocal);
     }
 
     @Override
-    public MessageConsumer createSharedConsumer(Topic topic, String name, @Nullable String selector)
-            throws JMSException {
-        return started(new SharedConsumer(getNextConsumerId(), this, ours(topic), name, selector));
+    public QueueReceiver createReceiver(Queue queue) throws JMSException {
+        return createReceiver(queue, null);
     }
 
     @Override
-    public MessageConsumer createSharedDurableConsumer(Topic topic, String name, @Nullable String selector)
-            throws JMSException {
-        return started(new SharedDurableConsumer(getNextConsumerId(), this, ours(topic), name, selector));
+    public QueueReceiver createReceiver(Queue queue, @Nullable String selector) throws JMSException {
+        domain.requireQueues();
+        return createConsumer(queue, selector, false);
     }
 
     @Override
-    public TopicSubscriber createDurableSubscriber(Topic topic, String name, @Nullable String selector, boolean noLocal)
-            throws JMSException {
-        JmsDestination destination = ours(topic);
+    public TopicSubscriber createSubscriber(Topic topic, @Nullable String selector, boolean noLocal) throws JMSException {
+        domain.requireTopics();
+        return createConsumer(topic, selector, noLocal);
+    }
+
+    @Override
+    public MessageConsumer createSharedConsumer(Topic topic, String name, @Nullable String selector) throws JMSException {
+        return new RepriseConsumer.Shared(this, subscribable(topic, name), name, selector);
+    }
+
+    @Override
+    public MessageConsumer createSharedDurableConsumer(Topic topic, String name, @Nullable String selector) throws JMSException {
+        return new RepriseConsumer.SharedDurable(this, subscribable(topic, name), name, selector);
+    }
+
+    @Override
+    public TopicSubscriber createDurableSubscriber(Topic topic, String name, @Nullable String selector, boolean noLocal) throws JMSException {
+        JmsDestination destination = subscribable(topic, name);
         checkClientIDWasSetExplicitly();
-        return started(new DurableConsumer(getNextConsumerId(), this, destination, name, selector, noLocal));
+        return new RepriseConsumer.Durable(this, destination, name, selector, noLocal);
     }
 
-    private JmsDestination ours(Destination destination) throws JMSException {
+    @Override
+    public void unsubscribe(String name) throws JMSException {
+        checkClosed();
+        domain.requireTopics();
+        super.unsubscribe(requireName("subscription", name));
+    }
+
+    @Override
+    protected void add(JmsMessageConsumer consumer) {
+        super.add(consumer);
+        temporaries.countConsumers(consumer.getDestination(), 1);
+    }
+
+    /** The library may remove a consumer twice. */
+    @Override
+    protected void remove(JmsMessageConsumer consumer) {
+        if (lookup(consumer.getConsumerId()) != null) {
+            super.remove(consumer);
+            temporaries.countConsumers(consumer.getDestination(), -1);
+        }
+    }
+
+    @Override
+    JmsDestination resolve(Destination destination) throws JMSException {
         checkClosed();
         checkDestination(destination);
-        return JmsMessageTransformation.transformDestination(getConnection(), destination);
+        JmsDestination resolved = JmsMessageTransformation.transformDestination(getConnection(), destination);
+        requireName("destination", resolved.getAddress());
+        return resolved;
     }
 
-    private static <T extends JmsMessageConsumer> T started(T consumer) throws JMSException {
-        consumer.init();
-        return consumer;
+    private JmsDestination subscribable(Topic topic, String subscriptionName) throws JMSException {
+        domain.requireTopics();
+        JmsDestination destination = consumable(topic);
+        requireName("subscription", subscriptionName);
+        return destination;
+    }
+
+    private JmsDestination consumable(Destination destination) throws JMSException {
+        JmsDestination resolved = resolve(destination);
+        temporaries.requireOwn(resolved);
+        return resolved;
+    }
+
+    private static String requireName(String kind, @Nullable String name) throws InvalidDestinationException {
+        if (name == null) {
+            throw new InvalidDestinationException(
+                    "The name of a " + kind + " must not be null", ErrorCode.INVALID_PARAMETER.slug());
+        }
+        return name;
     }
 }

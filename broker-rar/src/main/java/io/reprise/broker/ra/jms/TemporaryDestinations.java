@@ -7,76 +7,89 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.MessageVpn;
-import java.util.List;
+import jakarta.jms.IllegalStateException;
+import jakarta.jms.InvalidDestinationException;
+import jakarta.jms.JMSException;
+import jakarta.jms.TemporaryQueue;
+import jakarta.jms.TemporaryTopic;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.qpid.jms.JmsTemporaryDestination;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.qpid.jms.JmsDestination;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The temporary queues and topics of one connection, gone with it [JMS 3.1 §6.2.2]. A queue is a temporary endpoint; a topic is a name
- * that nobody else has, and each of its consumers has an endpoint of its own. Thread-safe.
+ * The temporary queues and topics of one connection, as the application sees it [JMS 3.1 §6.2.2]. In a container that connection may
+ * use several pooled connections during its life. A queue is a temporary endpoint; a topic is only a unique name. Holds no reference to
+ * a connection, session or consumer, so a {@link LeakDetector} can release it. Thread-safe.
  */
-final class TemporaryDestinations {
-    private final MessageVpn vpn;
-    private final Map<String, TemporaryEndpoint> queues = new ConcurrentHashMap<>();
-    private final Set<String> topics = ConcurrentHashMap.newKeySet();
+public final class TemporaryDestinations {
+    private final Map<String, Owned> byName = new ConcurrentHashMap<>();
 
-    TemporaryDestinations(MessageVpn vpn) {
-        this.vpn = vpn;
-    }
+    private record Owned(@Nullable TemporaryEndpoint endpoint, AtomicInteger consumers) {}
 
-    /** Makes it, and tells it its name. */
-    void create(JmsTemporaryDestination destination) {
-        if (destination.isTopic()) {
-            String topic = TopicName.ofTemporary(UUID.randomUUID().toString()).text();
-            topics.add(topic);
-            destination.setAddress(topic);
-            return;
-        }
-        TemporaryEndpoint queue = vpn.createTemporary(new TemporaryRequest.Queue());
-        queues.put(queue.name(), queue);
-        destination.setAddress(queue.name());
-    }
-
-    void delete(JmsTemporaryDestination destination) {
-        topics.remove(destination.getAddress());
-        TemporaryEndpoint queue = queues.remove(destination.getAddress());
-        if (queue != null) {
-            queue.close();
+    TemporaryQueue createQueue(MessageVpn vpn) throws JMSException {
+        try {
+            TemporaryEndpoint queue = vpn.createTemporary(new TemporaryRequest.Queue());
+            byName.put(queue.name(), new Owned(queue, new AtomicInteger()));
+            return new RepriseTemporaryQueue(queue.name(), this);
+        } catch (BrokerException e) {
+            throw JmsErrors.of(e);
         }
     }
 
-    void deleteAll() {
-        topics.clear();
-        List.copyOf(queues.keySet()).forEach(name -> {
-            TemporaryEndpoint queue = queues.remove(name);
-            if (queue != null) {
-                queue.close();
-            }
-        });
+    TemporaryTopic createTopic() {
+        String name = TopicName.ofTemporary(UUID.randomUUID().toString()).text();
+        byName.put(name, new Owned(null, new AtomicInteger()));
+        return new RepriseTemporaryTopic(name, this);
     }
 
-    /** @throws BrokerException if it is temporary and another connection's: that alone consumes from it */
-    void requireOwnQueue(String name) {
-        if (EndpointName.isTemporary(name) && !queues.containsKey(name)) {
-            throw refused("queue", name);
+    /** Refuses a temporary destination that was deleted or belongs to another connection. */
+    void requireOwn(JmsDestination destination) throws InvalidDestinationException {
+        String name = nameOf(destination);
+        boolean temporary = destination.isTemporary()
+                || (destination.isQueue() ? EndpointName.isTemporary(name) : TopicName.isTemporary(name));
+        if (temporary && !byName.containsKey(name)) {
+            throw new InvalidDestinationException(
+                    "Temporary destination '" + name + "' is not this connection's, or was deleted",
+                    ErrorCode.NOT_FOUND.slug());
         }
     }
 
-    /** The same of a topic. */
-    void requireOwnTopic(String name) {
-        if (TopicName.isTemporary(name) && !topics.contains(name)) {
-            throw refused("topic", name);
+    /** Adds to the number of consumers of the destination, if it is one of these. */
+    void countConsumers(JmsDestination destination, int change) {
+        Owned owned = byName.get(nameOf(destination));
+        if (owned != null) {
+            owned.consumers().addAndGet(change);
         }
     }
 
-    private static BrokerException refused(String what, String name) {
-        return BrokerException.refused(
-                ErrorCode.NOT_FOUND,
-                "consumer of temporary " + what + " '" + name + "'",
-                "it is not this connection's, or deleted",
-                "those that this connection made");
+    void delete(String name) throws IllegalStateException {
+        Owned owned = byName.get(name);
+        if (owned != null && owned.consumers().get() > 0) {
+            throw new IllegalStateException(
+                    "Cannot delete temporary destination '" + name + "' while it has a consumer",
+                    ErrorCode.NOT_ALLOWED.slug());
+        }
+        remove(name);
+    }
+
+    /** Deletes all of them with their messages. Blocks for the database and never throws. */
+    public void deleteAll() {
+        byName.keySet().forEach(this::remove);
+    }
+
+    private void remove(String name) {
+        Owned owned = byName.remove(name);
+        if (owned != null && owned.endpoint() != null) {
+            owned.endpoint().close();
+        }
+    }
+
+    private static String nameOf(JmsDestination destination) {
+        String address = destination.getAddress();
+        int options = DestinationOptions.mark(destination.isQueue(), address);
+        return options < 0 ? address : address.substring(0, options);
     }
 }

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** What isn't built is refused by name, and nothing is bound. */
 final class RefusalTest extends ClientFixture {
-    private final RepriseTopic topic = new RepriseTopic("t");
     private Session session;
 
     @BeforeEach
@@ -33,12 +32,6 @@ final class RefusalTest extends ClientFixture {
                 .extracting(e -> ((JMSException) e).getErrorCode())
                 .isEqualTo("not-supported");
         assertThat(vpn.queue("orders").openFlows()).isZero();
-    }
-
-    @Test
-    void noLocal() {
-        assertRefused("noLocal", () -> session.createConsumer(topic, null, true));
-        assertRefused("noLocal", () -> session.createConsumer(orders, null, true));
     }
 
     @Test

@@ -1,0 +1,42 @@
+package io.reprise.broker.model.vpn;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Notifies connections, including idle ones, that their VPN is gone for good: the broker has stopped or the VPN was deleted. Obtained
+ * from {@link Broker#shared}. Thread-safe.
+ */
+public final class VpnEndListeners {
+    private final Map<Consumer<BrokerException>, String> vpnByListener = new ConcurrentHashMap<>();
+
+    /**
+     * Registers a listener, which is called at most once and must not block or throw.
+     *
+     * @return the action that removes it
+     */
+    public Runnable add(String vpnName, Consumer<BrokerException> listener) {
+        vpnByListener.put(listener, vpnName);
+        return () -> vpnByListener.remove(listener);
+    }
+
+    public void brokerStopped() {
+        ended(any -> true, "The broker has stopped");
+    }
+
+    public void vpnDeleted(String vpnName) {
+        ended(vpnName::equals, "VPN '" + vpnName + "' was deleted");
+    }
+
+    private void ended(Predicate<String> affected, String reason) {
+        vpnByListener.forEach((listener, vpnName) -> {
+            if (affected.test(vpnName) && vpnByListener.remove(listener, vpnName)) {
+                listener.accept(new BrokerException(ErrorCode.VPN_DOWN, reason));
+            }
+        });
+    }
+}

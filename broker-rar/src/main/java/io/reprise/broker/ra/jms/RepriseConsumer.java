@@ -1,0 +1,121 @@
+package io.reprise.broker.ra.jms;
+
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.Queue;
+import jakarta.jms.QueueReceiver;
+import jakarta.jms.Topic;
+import jakarta.jms.TopicSubscriber;
+import org.apache.qpid.jms.JmsDestination;
+import org.apache.qpid.jms.JmsMessageConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A consumer whose receive calls wait while the connection is stopped; see {@link StartGate}. The kinds of subscription are
+ * subclasses because the library's constructor asks for the kind before any field of ours is set.
+ */
+class RepriseConsumer extends JmsMessageConsumer implements QueueReceiver, TopicSubscriber {
+    private final StartGate.Receiver receiver;
+
+    RepriseConsumer(
+            RepriseSession session,
+            JmsDestination destination,
+            @Nullable String subscriptionName,
+            @Nullable String selector,
+            boolean noLocal)
+            throws JMSException {
+        super(session.nextConsumerId(), session, destination, subscriptionName, selector == null || selector.isBlank() ? null : selector, noLocal);
+        this.receiver = session.gate().receiver(this::requireUsable, closed::get);
+    }
+
+    @Override
+    public @Nullable Message receive(long timeoutMillis) throws JMSException {
+        return receiver.receive(timeoutMillis, left -> super.receive(left));
+    }
+
+    @Override
+    public <T> @Nullable T receiveBody(Class<T> desired, long timeoutMillis) throws JMSException {
+        return receiver.receiveBody(timeoutMillis, left -> super.receiveBody(desired, left));
+    }
+
+    @Override
+    public @Nullable Queue getQueue() throws JMSException {
+        checkClosed();
+        return getDestination() instanceof Queue queue ? queue : null;
+    }
+
+    @Override
+    public @Nullable Topic getTopic() throws JMSException {
+        checkClosed();
+        return getDestination() instanceof Topic topic ? topic : null;
+    }
+
+    @Override
+    public boolean getNoLocal() throws JMSException {
+        checkClosed();
+        return isNoLocal();
+    }
+
+    /** The library restarts consumers after a rollback even if the connection is stopped. */
+    @Override
+    public void start() {
+        if (((RepriseSession) session).isDelivering()) {
+            super.start();
+        }
+    }
+
+    @Override
+    protected void shutdown(@Nullable Throwable cause) throws JMSException {
+        super.shutdown(cause);
+        receiver.wake();
+    }
+
+    private void requireUsable() throws JMSException {
+        checkClosed();
+        checkMessageListener();
+    }
+
+    /** The consumer of an unshared durable subscription. */
+    static final class Durable extends RepriseConsumer {
+        Durable(RepriseSession session, JmsDestination topic, String name, @Nullable String selector, boolean noLocal)
+                throws JMSException {
+            super(session, topic, name, selector, noLocal);
+        }
+
+        @Override
+        public boolean isDurableSubscription() {
+            return true;
+        }
+    }
+
+    /** A consumer of a shared non-durable subscription. */
+    static final class Shared extends RepriseConsumer {
+        Shared(RepriseSession session, JmsDestination topic, String name, @Nullable String selector)
+                throws JMSException {
+            super(session, topic, name, selector, false);
+        }
+
+        @Override
+        public boolean isSharedSubscription() {
+            return true;
+        }
+    }
+
+    /** A consumer of a shared durable subscription. */
+    static final class SharedDurable extends RepriseConsumer {
+        SharedDurable(RepriseSession session, JmsDestination topic, String name, @Nullable String selector)
+                throws JMSException {
+            super(session, topic, name, selector, false);
+        }
+
+        @Override
+        public boolean isDurableSubscription() {
+            return true;
+        }
+
+        @Override
+        public boolean isSharedSubscription() {
+            return true;
+        }
+    }
+}

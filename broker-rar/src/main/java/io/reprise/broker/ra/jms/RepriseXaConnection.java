@@ -1,0 +1,69 @@
+package io.reprise.broker.ra.jms;
+
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.ra.xa.BranchRegistry;
+import io.reprise.broker.ra.xa.VpnAccess;
+import io.reprise.broker.ra.xa.VpnXaResource;
+import jakarta.jms.JMSException;
+import jakarta.jms.Session;
+import jakarta.jms.XAQueueConnection;
+import jakarta.jms.XAQueueSession;
+import jakarta.jms.XASession;
+import jakarta.jms.XATopicConnection;
+import jakarta.jms.XATopicSession;
+import java.util.List;
+import org.apache.qpid.jms.meta.JmsSessionId;
+
+/** A connection that also creates XA sessions, each with its own XAResource. */
+final class RepriseXaConnection extends RepriseConnection implements XAQueueConnection, XATopicConnection {
+    private final VpnAccess access;
+
+    RepriseXaConnection(InVmProvider provider, Broker broker) throws JMSException {
+        super(provider);
+        this.access = new BrokerVpn(broker, provider.vpn().name());
+    }
+
+    @Override
+    public XASession createXASession() throws JMSException {
+        return xaSession(Domain.ANY);
+    }
+
+    @Override
+    public XAQueueSession createXAQueueSession() throws JMSException {
+        return xaSession(Domain.QUEUE);
+    }
+
+    @Override
+    public XATopicSession createXATopicSession() throws JMSException {
+        return xaSession(Domain.TOPIC);
+    }
+
+    RepriseXaSession xaSession(Domain domain) throws JMSException {
+        SessionParticipant participant = new SessionParticipant();
+        JmsSessionId id = openSession(Session.AUTO_ACKNOWLEDGE, participant.seat());
+        return started(new RepriseXaSession(this, id, domain, VpnXaResource.of(access, participant)));
+    }
+
+    private record BrokerVpn(Broker broker, String name) implements VpnAccess {
+        @Override
+        public MessageVpn vpn() {
+            return broker.vpn(name);
+        }
+
+        @Override
+        public BranchRegistry branches() {
+            return broker.shared(BranchRegistry.class, BranchRegistry::new);
+        }
+
+        @Override
+        public List<String> vpnNames() {
+            return broker.vpnNames();
+        }
+
+        @Override
+        public VpnAccess sibling(String vpnName) {
+            return new BrokerVpn(broker, vpnName);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.reprise.broker.ra.jms;
+
+import jakarta.jms.CompletionListener;
+import jakarta.jms.Destination;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.qpid.jms.JmsDestination;
+import org.apache.qpid.jms.JmsMessageProducer;
+import org.apache.qpid.jms.JmsSession;
+import org.apache.qpid.jms.message.JmsOutboundMessageDispatch;
+import org.apache.qpid.jms.meta.JmsSessionId;
+import org.jspecify.annotations.Nullable;
+
+/** The sending half of a session: adds the rules for asynchronous sends and for message ids that the client library lacks. */
+abstract class SendingSession extends JmsSession {
+    private final InVmProvider provider;
+    private final AsyncSends asyncSends = new AsyncSends();
+    private final AtomicReference<@Nullable Runnable> stopCompletionThread = new AtomicReference<>();
+
+    SendingSession(RepriseConnection connection, JmsSessionId id, int acknowledgeMode) throws JMSException {
+        super(connection, id, acknowledgeMode);
+        this.provider = connection.provider();
+    }
+
+    /** Converts a destination that the application passed in, which may be another provider's. */
+    abstract JmsDestination resolve(Destination destination) throws JMSException;
+
+    @Override
+    protected void send(
+            JmsMessageProducer producer,
+            Destination destination,
+            Message message,
+            int deliveryMode,
+            int priority,
+            long ttlMillis,
+            boolean disableId,
+            boolean disableTimestamp,
+            long delayMillis,
+            @Nullable CompletionListener listener)
+            throws JMSException {
+        JmsDestination target = resolve(destination);
+        if (target instanceof RepriseTemporaryTopic topic) {
+            topic.requireExisting();
+        }
+        boolean omitId = disableId && !(target.isTopic() && provider.needsMessageIds());
+        asyncSends.send(message, listener, tracked -> super.send(
+                producer, target, message, deliveryMode, priority, ttlMillis, omitId, disableTimestamp, delayMillis, tracked));
+    }
+
+    @Override
+    public void commit() throws JMSException {
+        asyncSends.awaitAll();
+        super.commit();
+    }
+
+    @Override
+    public void rollback() throws JMSException {
+        asyncSends.awaitAll();
+        super.rollback();
+    }
+
+    /** Called when a producer closes. When the whole session closes, the library does the waiting. */
+    @Override
+    protected void remove(JmsMessageProducer producer) {
+        if (!isClosed()) {
+            asyncSends.awaitAll();
+        }
+        super.remove(producer);
+    }
+
+    @Override
+    protected void onCompletedMessageSend(JmsOutboundMessageDispatch envelope) {
+        super.onCompletedMessageSend(envelope);
+        trackCompletionThread();
+    }
+
+    @Override
+    protected void onFailedMessageSend(JmsOutboundMessageDispatch envelope, Throwable cause) {
+        super.onFailedMessageSend(envelope, cause);
+        trackCompletionThread();
+    }
+
+    @Override
+    protected void doClose() throws JMSException {
+        super.doClose();
+        Runnable stop = stopCompletionThread.getAndSet(() -> {});
+        if (stop != null) {
+            provider.resources().remove(stop);
+        }
+    }
+
+    private void trackCompletionThread() {
+        Runnable stop = LibraryThreads.completionsOf(this)::shutdown;
+        if (stopCompletionThread.compareAndSet(null, stop)) {
+            provider.resources().addIfLeaked(stop);
+        }
+    }
+}
