@@ -22,7 +22,7 @@ import org.hibernate.jpa.HibernatePersistenceProvider;
  * The database with the broker's schema in it, checked and brought to this version's form; gives out the store of each VPN. Made
  * and closed by the engine, not by a container [LOG.md L29]. Thread-safe.
  */
-public final class Database implements AutoCloseable {
+public final class Database implements VpnCatalog {
     private static final System.Logger LOG = System.getLogger(Database.class.getName());
     private static final String UNIT = "reprise";
 
@@ -82,21 +82,17 @@ public final class Database implements AutoCloseable {
         }
     }
 
-    /** What is slow or risky about the database but allowed, for people. */
+    @Override
     public List<String> warnings() {
         return warnings;
     }
 
-    /** The VPNs that exist, in the order of names; {@code default} is one of them. Any thread. */
+    @Override
     public List<String> vpnNames() {
         return rows.names();
     }
 
-    /**
-     * How many undo log records InnoDB has still to purge [LOG.md L18]. Any thread.
-     *
-     * @throws BrokerException if the database can't be asked
-     */
+    @Override
     public long historyListLength() {
         try (Connection connection = dataSource.getConnection();
                 Statement statement = connection.createStatement();
@@ -107,16 +103,12 @@ public final class Database implements AutoCloseable {
         }
     }
 
-    /** A VPN as it is stored, whoever serves it; empty if there is none. Any thread. */
+    @Override
     public Optional<Vpn> vpn(String name) {
         return rows.find(name);
     }
 
-    /**
-     * Makes a VPN, with nothing on it, whatever one of that name there was before. Any thread.
-     *
-     * @throws BrokerException {@code ALREADY_EXISTS}, {@code NOT_ALLOWED} while another makes or clears it, or if the database fails
-     */
+    @Override
     public void createVpn(VpnName name, VpnSettings settings) {
         try {
             clearRemains(name.text());
@@ -133,27 +125,16 @@ public final class Database implements AutoCloseable {
         }
     }
 
-    /**
-     * Deletes what a deleted VPN has left, or nothing if there is such a VPN again. Any thread.
-     *
-     * @throws FencedException if another does so too, or makes such a VPN
-     * @throws StoreUnavailableException may be run again
-     */
+    @Override
     public void clearRemains(String vpn) {
         new VpnRemains(sessions, vpn).clear();
     }
 
-    /**
-     * Takes a VPN over. The former owner, should it still live, can write nothing from then on.
-     *
-     * @param node who this is, for people
-     * @throws BrokerException if there is no such VPN, a live owner holds it (named), the log has gaps, or the database fails
-     */
+    @Override
     public VpnStore openVpn(String vpn, String node) {
         return new VpnOpening(dataSource, factory, options, schema).open(vpn, node);
     }
 
-    /** The stores given out are to be closed before. */
     @Override
     public void close() {
         factory.close();

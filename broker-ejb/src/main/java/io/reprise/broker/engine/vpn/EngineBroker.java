@@ -8,6 +8,7 @@ import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.store.FencedException;
 import io.reprise.broker.engine.store.StoreUnavailableException;
+import io.reprise.broker.engine.store.VpnCatalog;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.definition.BrokerDefinitions;
 import io.reprise.broker.model.definition.OnConflict;
@@ -57,7 +58,7 @@ public final class EngineBroker implements Broker {
 
     private static final String NOT_TRIED = "not connected yet";
 
-    private final Supplier<Database> connector;
+    private final Supplier<? extends VpnCatalog> connector;
     private final Tenure.EngineParts parts;
     private final EngineMetrics metrics = new EngineMetrics();
     private final Map<String, HealthCheck> reported = new ConcurrentSkipListMap<>();
@@ -71,11 +72,11 @@ public final class EngineBroker implements Broker {
     private volatile @Nullable ScheduledFuture<?> bootDefinitions;
     private volatile @Nullable ScheduledFuture<?> vpnWatch;
     private volatile @Nullable ScheduledFuture<?> historyWatch;
-    private volatile @Nullable Database database;
+    private volatile @Nullable VpnCatalog database;
     private volatile String databaseDetail = NOT_TRIED;
 
     private EngineBroker(
-            Supplier<Database> connector, EngineThreads threads, EngineSettings settings, InstantSource clock) {
+            Supplier<? extends VpnCatalog> connector, EngineThreads threads, EngineSettings settings, InstantSource clock) {
         this.connector = connector;
         this.parts = new Tenure.EngineParts(threads, settings, clock, () -> false);
         this.vpns = new EngineVpns(this::connected, this::databaseTrouble, parts, metrics, alarms, events);
@@ -106,7 +107,7 @@ public final class EngineBroker implements Broker {
      * @throws BrokerException naming what is wrong with the database or with the default VPN, or who owns it
      */
     public static EngineBroker open(
-            Supplier<Database> connector, EngineThreads threads, EngineSettings settings, InstantSource clock) {
+            Supplier<? extends VpnCatalog> connector, EngineThreads threads, EngineSettings settings, InstantSource clock) {
         EngineBroker broker = new EngineBroker(connector, threads, settings, clock);
         boolean done = false;
         try {
@@ -125,7 +126,7 @@ public final class EngineBroker implements Broker {
 
     /** Starts a broker in the background; until it is up its VPNs say {@code VPN_STARTING}. */
     public static EngineBroker openSoon(
-            Supplier<Database> connector, EngineThreads threads, EngineSettings settings, InstantSource clock) {
+            Supplier<? extends VpnCatalog> connector, EngineThreads threads, EngineSettings settings, InstantSource clock) {
         EngineBroker broker = new EngineBroker(connector, threads, settings, clock);
         broker.connectSoon(0);
         return broker;
@@ -187,7 +188,7 @@ public final class EngineBroker implements Broker {
 
     /** All VPNs are known once there is a database; those that were not. */
     private List<VpnLife> connect() {
-        Database connected = connector.get();
+        VpnCatalog connected = connector.get();
         connected.warnings().forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
         List<VpnLife> entered = List.of();
         boolean known = false;
@@ -236,8 +237,8 @@ public final class EngineBroker implements Broker {
         watchVpns();
     }
 
-    private Database connected() {
-        Database connected = database;
+    private VpnCatalog connected() {
+        VpnCatalog connected = database;
         if (connected == null) {
             throw new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, databaseDetail);
         }
@@ -371,7 +372,7 @@ public final class EngineBroker implements Broker {
         cancel(bootDefinitions);
         vpns.close(drain, STOP_LIMIT);
         shared(VpnEndListeners.class, VpnEndListeners::new).brokerStopped();
-        Database connected = database;
+        VpnCatalog connected = database;
         if (connected != null) {
             connected.close();
         }

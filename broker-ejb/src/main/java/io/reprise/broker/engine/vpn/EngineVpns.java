@@ -3,7 +3,7 @@ package io.reprise.broker.engine.vpn;
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.duty.SteadyDuty;
 import io.reprise.broker.engine.metrics.EngineMetrics;
-import io.reprise.broker.engine.store.Database;
+import io.reprise.broker.engine.store.VpnCatalog;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.management.Events;
@@ -29,7 +29,7 @@ final class EngineVpns {
     private static final Duration LEAST_STOP = Duration.ofSeconds(1);
 
     private final ConcurrentSkipListMap<String, Served> vpns = new ConcurrentSkipListMap<>();
-    private final Supplier<Database> database;
+    private final Supplier<VpnCatalog> database;
     private final Supplier<String> databaseTrouble;
     private final Tenure.EngineParts parts;
     private final EngineMetrics metrics;
@@ -42,7 +42,7 @@ final class EngineVpns {
      * @param databaseTrouble why it can't be used; empty if it can
      */
     EngineVpns(
-            Supplier<Database> database,
+            Supplier<VpnCatalog> database,
             Supplier<String> databaseTrouble,
             Tenure.EngineParts parts,
             EngineMetrics metrics,

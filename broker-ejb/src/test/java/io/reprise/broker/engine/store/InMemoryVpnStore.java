@@ -57,7 +57,7 @@ public final class InMemoryVpnStore implements VpnStore {
         DONE_UNKNOWN
     }
 
-    private InMemoryVpnStore(String vpn, InstantSource clock, StoreRows rows) {
+    InMemoryVpnStore(String vpn, InstantSource clock, StoreRows rows) {
         this.vpn = vpn;
         this.clock = clock;
         this.rows = rows;

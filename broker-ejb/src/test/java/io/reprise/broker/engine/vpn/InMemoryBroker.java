@@ -1,0 +1,86 @@
+package io.reprise.broker.engine.vpn;
+
+import io.reprise.broker.engine.store.InMemoryVpnCatalog;
+import io.reprise.broker.engine.store.InMemoryVpnStore;
+import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.function.UnaryOperator;
+
+/**
+ * The real engine on in-memory stores, for the tests of other modules. It starts with the default VPN; use {@link #broker()} to
+ * create others, import definitions or install a credentials check. Needs a JSON-P provider, but neither Hibernate nor a driver.
+ */
+public final class InMemoryBroker implements AutoCloseable {
+    private final ScheduledThreadPoolExecutor background = new ScheduledThreadPoolExecutor(4, InMemoryBroker::daemon);
+    private final ExecutorService wakeUps = Executors.newCachedThreadPool(InMemoryBroker::daemon);
+    private final InMemoryVpnCatalog catalog;
+    private final EngineSettings settings;
+    private final InstantSource clock;
+    private final EngineBroker broker;
+
+    private InMemoryBroker(InMemoryVpnCatalog catalog, EngineSettings settings, InstantSource clock) {
+        this.catalog = catalog;
+        this.settings = settings;
+        this.clock = clock;
+        background.setRemoveOnCancelPolicy(true);
+        EngineThreads threads = clock instanceof SettableClock timer
+                ? new EngineThreads(InMemoryBroker::daemon, background, wakeUps, timer)
+                : new EngineThreads(InMemoryBroker::daemon, background, wakeUps);
+        broker = EngineBroker.open(() -> catalog, threads, settings, clock);
+    }
+
+    /** Starts a broker on the system clock. Background tasks run every 50 ms. */
+    public static InMemoryBroker start() {
+        return start(InstantSource.system(), settings -> settings);
+    }
+
+    /** Starts a broker with changed settings. A {@link SettableClock} also drives the timers of delayed messages. */
+    public static InMemoryBroker start(InstantSource clock, UnaryOperator<EngineSettings> change) {
+        EngineSettings settings = EngineSettings.defaults("test").withDutyInterval(Duration.ofMillis(50));
+        return new InMemoryBroker(new InMemoryVpnCatalog(clock), change.apply(settings), clock);
+    }
+
+    public Broker broker() {
+        return broker;
+    }
+
+    /** Returns the default VPN, without access control. */
+    public MessageVpn vpn() {
+        return broker.vpn(Broker.DEFAULT_VPN);
+    }
+
+    /** Returns the administration of the default VPN. */
+    public VpnAdministration administration() {
+        return broker.administration(Broker.DEFAULT_VPN);
+    }
+
+    /** Returns the current store of a VPN, for injecting database faults. */
+    public InMemoryVpnStore store(String vpn) {
+        return catalog.store(vpn);
+    }
+
+    /** Stops this broker and starts another on the same stored data. */
+    public InMemoryBroker restarted() {
+        close();
+        return new InMemoryBroker(catalog, settings, clock);
+    }
+
+    @Override
+    public void close() {
+        broker.close(Duration.ZERO);
+        background.shutdownNow();
+        wakeUps.shutdown();
+    }
+
+    private static Thread daemon(Runnable task) {
+        Thread thread = new Thread(task, "in-memory-broker");
+        thread.setDaemon(true);
+        return thread;
+    }
+}
