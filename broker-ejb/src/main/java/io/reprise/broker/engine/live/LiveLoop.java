@@ -91,10 +91,9 @@ final class LiveLoop {
 
     private List<LiveStream> takeSignals() {
         afterwards.run();
+        // The result is iterated after the lock is released, when another thread may already be adding signals.
         List<LiveStream> signalled = toSignal;
-        if (!signalled.isEmpty()) {
-            toSignal = new ArrayList<>();
-        }
+        toSignal = new ArrayList<>();
         return signalled;
     }
 
