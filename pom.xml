@@ -65,6 +65,7 @@
     <!-- Tests -->
     <version.junit>5.14.1</version.junit>
     <version.jqwik>1.10.1</version.jqwik>
+    <version.commonmark>0.24.0</version.commonmark>
     <version.assertj>3.27.7</version.assertj>
     <version.swagger>2.2.40</version.swagger>
     <version.openapi.generator>7.25.0</version.openapi.generator>
@@ -335,6 +336,12 @@
         <groupId>net.jqwik</groupId>
         <artifactId>jqwik</artifactId>
         <version>${version.jqwik}</version>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark</artifactId>
+        <version>${version.commonmark}</version>
         <scope>test</scope>
       </dependency>
       <dependency>

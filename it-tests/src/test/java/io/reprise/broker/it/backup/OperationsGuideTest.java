@@ -24,8 +24,10 @@ class OperationsGuideTest {
     }
 
     @Test
-    void theBackupIsTheOneThatIsTested() {
-        assertThat(guide).contains(String.join(" ", DatabaseDump.OPTIONS));
-        assertThat(guide).contains(BackupTest.MINT + ";").contains(BackupTest.KEEP + ";");
+    void theBackupIsTheOneThatIsTested() throws IOException {
+        String backup = Files.readString(DOCS.resolve("backup.md"));
+
+        assertThat(backup).contains(String.join(" ", DatabaseDump.OPTIONS));
+        assertThat(backup).contains(BackupTest.MINT + ";").contains(BackupTest.KEEP + ";");
     }
 }

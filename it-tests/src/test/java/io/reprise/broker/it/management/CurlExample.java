@@ -11,9 +11,17 @@ import java.util.Map;
  * @param user before the colon
  * @param headers names and values in turn
  * @param taken the field of the answer that later calls use; empty if none
+ * @param expected the excerpt of the response that the page shows; empty if none
  */
 record CurlExample(
-        String line, String verb, String address, String user, List<String> headers, String body, String taken) {
+        String line,
+        String verb,
+        String address,
+        String user,
+        List<String> headers,
+        String body,
+        String taken,
+        String expected) {
     static CurlExample of(String line, List<String> words) {
         String verb = "";
         String address = "";
@@ -41,7 +49,7 @@ record CurlExample(
             headers.addAll(List.of("Content-Type", "application/x-www-form-urlencoded"));
         }
         String sent = !verb.isEmpty() ? verb : body.isEmpty() ? "GET" : "POST";
-        return new CurlExample(line, sent, address, user, headers, body, "");
+        return new CurlExample(line, sent, address, user, headers, body, "", "");
     }
 
     private static String address(String line, String word, String before) {
@@ -53,7 +61,11 @@ record CurlExample(
 
     /** The same, and a field of its answer is used by later ones. */
     CurlExample taking(String field) {
-        return new CurlExample(line, verb, address, user, headers, body, field);
+        return new CurlExample(line, verb, address, user, headers, body, field, expected);
+    }
+
+    CurlExample expecting(String excerpt) {
+        return new CurlExample(line, verb, address, user, headers, body, taken, excerpt);
     }
 
     /** What stands in later calls for a field that is not known yet. */

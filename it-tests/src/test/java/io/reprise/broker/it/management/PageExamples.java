@@ -11,24 +11,32 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The examples of a page of {@code docs/}, block by block; variables and aliases hold to the end of the page. One thread. */
+/**
+ * Parses the {@code sh} blocks of a Markdown page. Variables and functions last until the end of the page. A {@code json} block
+ * directly after a {@code sh} block is an excerpt of the last call's response.
+ */
 final class PageExamples {
-    private static final Pattern BLOCK = Pattern.compile("^ *```sh\\n(.*?)^ *```", Pattern.DOTALL | Pattern.MULTILINE);
+    private static final Pattern BLOCK =
+            Pattern.compile("^ *```sh\\n(.*?)^ *```(?:\\s+```json\\n(.*?)^ *```)?", Pattern.DOTALL | Pattern.MULTILINE);
     private static final Pattern ASSIGNMENT = Pattern.compile("([A-Z]+)=(.*)");
     private static final Pattern TAKEN = Pattern.compile("([A-Z]+)=\\$\\((.*) \\| jq -r \\.(\\w+)\\)");
-    private static final Pattern ALIAS = Pattern.compile("alias (\\w+)='(.*)'|(\\w+)\\(\\) \\{ (.*) \"\\$@\"; }");
+    private static final Pattern FUNCTION = Pattern.compile("(\\w+)\\(\\) \\{ (.*) \"\\$@\"; }");
 
     private final Map<String, String> variables = new HashMap<>();
-    private final Map<String, String> aliases = new HashMap<>();
+    private final Map<String, String> functions = new HashMap<>();
 
     private PageExamples() {}
 
-    /** The calls of each block that has any. */
+    /** Returns the calls of each block that has any. The path is relative to the repository root. */
     static List<List<CurlExample>> of(String page) {
         PageExamples examples = new PageExamples();
         List<List<CurlExample>> blocks = new ArrayList<>();
         for (Matcher block = BLOCK.matcher(text(page)); block.find(); ) {
             List<CurlExample> calls = examples.calls(block.group(1));
+            if (block.group(2) != null) {
+                int last = calls.size() - 1;
+                calls.set(last, calls.get(last).expecting(block.group(2)));
+            }
             if (!calls.isEmpty()) {
                 blocks.add(calls);
             }
@@ -38,7 +46,7 @@ final class PageExamples {
 
     private static String text(String page) {
         try {
-            return Files.readString(Path.of("..", "docs", page));
+            return Files.readString(Path.of("..", page));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
@@ -49,15 +57,14 @@ final class PageExamples {
         for (String line : lines(block)) {
             Matcher taken = TAKEN.matcher(line);
             Matcher assignment = ASSIGNMENT.matcher(line);
-            Matcher alias = ALIAS.matcher(line);
+            Matcher function = FUNCTION.matcher(line);
             if (taken.matches()) {
                 calls.add(call(taken.group(2)).taking(taken.group(3)));
                 variables.put(taken.group(1), CurlExample.placeOf(taken.group(3)));
             } else if (assignment.matches()) {
                 variables.put(assignment.group(1), String.join(" ", ShellWords.of(assignment.group(2), variables)));
-            } else if (alias.matches()) {
-                boolean named = alias.group(1) != null;
-                aliases.put(alias.group(named ? 1 : 3), alias.group(named ? 2 : 4));
+            } else if (function.matches()) {
+                functions.put(function.group(1), function.group(2));
             } else if (!line.isEmpty()) {
                 calls.add(call(line));
             }
@@ -82,7 +89,7 @@ final class PageExamples {
 
     private CurlExample call(String line) {
         String command = line.split(" ", 2)[0];
-        String expanded = aliases.getOrDefault(command, command) + line.substring(command.length());
+        String expanded = functions.getOrDefault(command, command) + line.substring(command.length());
         List<String> words = ShellWords.of(expanded, variables);
         if (!words.get(0).equals("curl")) {
             throw new AssertionError("no call of curl, so it can't be tried: " + line);
