@@ -85,7 +85,8 @@ final class TemporaryEndpoints implements Duty {
      */
     TemporaryEndpoint create(TemporaryRequest request, String username) {
         Owner owner = new Owner(request.kind(), name(request));
-        EndpointSettings settings = settings(request).with(EndpointAttributes.OWNER, username);
+        EndpointSettings owned = settings(request).with(EndpointAttributes.OWNER, username);
+        EndpointSettings settings = request.standard() ? owned.withStandardDelivery() : owned;
         EndpointSteps.requireSelector(settings);
         List<TopicFilter> topics = topics(request);
         try {

@@ -7,6 +7,11 @@ import io.reprise.broker.model.topic.TopicFilter;
 public sealed interface TemporaryRequest {
     EndpointKind kind();
 
+    /** Whether the Jakarta Messaging defaults for priority and redelivery apply. */
+    default boolean standard() {
+        return false;
+    }
+
     /** A queue of its own. */
     record Queue() implements TemporaryRequest {
         @Override
@@ -21,7 +26,11 @@ public sealed interface TemporaryRequest {
      * @param topic what it attracts
      * @param selector what of it is kept; empty for all
      */
-    record Subscription(TopicFilter topic, String selector) implements TemporaryRequest {
+    record Subscription(TopicFilter topic, String selector, boolean standard) implements TemporaryRequest {
+        public Subscription(TopicFilter topic, String selector) {
+            this(topic, selector, false);
+        }
+
         @Override
         public EndpointKind kind() {
             return EndpointKind.TOPIC_ENDPOINT;
@@ -35,7 +44,12 @@ public sealed interface TemporaryRequest {
      * @param topic what it attracts
      * @param selector what of it is kept; empty for all
      */
-    record SharedSubscription(String sharedName, TopicFilter topic, String selector) implements TemporaryRequest {
+    record SharedSubscription(String sharedName, TopicFilter topic, String selector, boolean standard)
+            implements TemporaryRequest {
+        public SharedSubscription(String sharedName, TopicFilter topic, String selector) {
+            this(sharedName, topic, selector, false);
+        }
+
         @Override
         public EndpointKind kind() {
             return EndpointKind.TOPIC_ENDPOINT;

@@ -15,6 +15,9 @@ import java.util.Optional;
  * @param values of that kind's attributes
  */
 public record EndpointSettings(EndpointKind kind, AttributeValues values) {
+    /** How often a {@link #standard} endpoint delivers a message before it is dead-lettered. */
+    public static final int STANDARD_DELIVERIES = 10;
+
     private static final long BYTES_PER_MB = 1_000_000;
     private static final long TEMPORARY_MB = 500;
     private static final long SHARED_BIND_COUNT = 1_000;
@@ -38,6 +41,29 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
     }
 
     /**
+     * Returns the Jakarta Messaging defaults, used for destinations declared in the application server. Any client may consume, a
+     * queue is non-exclusive, and {@link #withStandardDelivery} applies.
+     */
+    public static EndpointSettings standard(EndpointKind kind) {
+        EndpointSettings settings =
+                clientCreated(kind).withStandardDelivery().with(EndpointAttributes.PERMISSION, Permission.CONSUME);
+        return kind == EndpointKind.QUEUE ? settings.shared() : settings;
+    }
+
+    /** Returns these settings with time to live and priority respected, and a limit of {@value #STANDARD_DELIVERIES} deliveries. */
+    public EndpointSettings withStandardDelivery() {
+        return with(EndpointAttributes.RESPECT_TTL_ENABLED, true)
+                .with(EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true)
+                .with(EndpointAttributes.MAX_REDELIVERY, (long) STANDARD_DELIVERIES);
+    }
+
+    /** Returns these settings for up to 1000 competing consumers. */
+    public EndpointSettings shared() {
+        return with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE)
+                .with(EndpointAttributes.MAX_BIND_COUNT, SHARED_BIND_COUNT);
+    }
+
+    /**
      * What a temporary endpoint has: as one that a client creates, with room for 500 MB. A queue gives its messages to its consumers in
      * turn. Nobody but its owner may use it, if it is not shared.
      *
@@ -50,12 +76,7 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
             return settings.with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE);
         }
         EndpointSettings selective = settings.with(EndpointAttributes.SELECTOR, selector);
-        return shared
-                ? selective
-                        .with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE)
-                        .with(EndpointAttributes.MAX_BIND_COUNT, SHARED_BIND_COUNT)
-                        .with(EndpointAttributes.PERMISSION, Permission.CONSUME)
-                : selective;
+        return shared ? selective.shared().with(EndpointAttributes.PERMISSION, Permission.CONSUME) : selective;
     }
 
     /**
