@@ -15,6 +15,9 @@
         <min-pool-size>0</min-pool-size>
         <max-pool-size>200</max-pool-size>
       </xa-pool>
+      <validation>
+        <validate-on-match>true</validate-on-match>
+      </validation>
       <recovery>
         <!-- WildFly recovers only with a user; the adapter asks for none. -->
         <recover-credential>
@@ -22,6 +25,34 @@
           <password>recovery</password>
         </recover-credential>
       </recovery>
+    </connection-definition>
+    <connection-definition jndi-name="java:/jms/RepriseJmsXA"
+                           class-name="io.reprise.broker.ra.outbound.RepriseManagedConnectionFactory"
+                           pool-name="RepriseJmsXA"
+                           use-java-context="true"
+                           tracking="false">
+      <config-property name="connectionMode">managed</config-property>
+      <xa-pool>
+        <min-pool-size>0</min-pool-size>
+        <max-pool-size>200</max-pool-size>
+      </xa-pool>
+      <validation>
+        <validate-on-match>true</validate-on-match>
+      </validation>
+      <recovery>
+        <recover-credential>
+          <user-name>recovery</user-name>
+          <password>recovery</password>
+        </recover-credential>
+      </recovery>
+    </connection-definition>
+    <!-- Its connections bypass the pool. The factories above recover the branches of its XA sessions. -->
+    <connection-definition jndi-name="java:/jms/RepriseUnmanagedConnectionFactory"
+                           class-name="io.reprise.broker.ra.outbound.RepriseManagedConnectionFactory"
+                           pool-name="RepriseUnmanagedConnectionFactory"
+                           use-java-context="true">
+      <config-property name="connectionMode">unmanaged</config-property>
+      <recovery no-recovery="true"/>
     </connection-definition>
   </connection-definitions>
 </ironjacamar>

@@ -54,10 +54,27 @@
           <config-property-type>java.lang.Boolean</config-property-type>
           <config-property-value>false</config-property-value>
         </config-property>
+        <config-property>
+          <description>The name that @JMSConnectionFactoryDefinition uses for userName</description>
+          <config-property-name>user</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <description>local-transactions, managed or unmanaged</description>
+          <config-property-name>connectionMode</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+          <config-property-value>local-transactions</config-property-value>
+        </config-property>
+        <config-property>
+          <description>How long connections wait for a starting broker, ISO 8601</description>
+          <config-property-name>startupTimeout</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+          <config-property-value>PT60S</config-property-value>
+        </config-property>
         <connectionfactory-interface>jakarta.jms.ConnectionFactory</connectionfactory-interface>
         <connectionfactory-impl-class>io.reprise.broker.ra.outbound.ManagedJmsConnectionFactory</connectionfactory-impl-class>
-        <connection-interface>jakarta.jms.Session</connection-interface>
-        <connection-impl-class>io.reprise.broker.ra.outbound.SessionHandle</connection-impl-class>
+        <connection-interface>java.lang.AutoCloseable</connection-interface>
+        <connection-impl-class>io.reprise.broker.ra.outbound.PooledSession</connection-impl-class>
       </connection-definition>
       <transaction-support>XATransaction</transaction-support>
       <reauthentication-support>false</reauthentication-support>

@@ -22,6 +22,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -43,6 +46,8 @@ final class BootDefinitions implements Runnable {
     private final Consumer<HealthCheck> health;
     private final Set<String> applied = new HashSet<>();
     private @Nullable DefinitionsDocument document;
+    private final AtomicBoolean running = new AtomicBoolean();
+    private volatile boolean pending = true;
     private boolean done;
     private String told = "";
 
@@ -68,8 +73,32 @@ final class BootDefinitions implements Runnable {
         health.accept(new HealthCheck(CHECK, works, file + ": " + detail));
     }
 
+    /** Whether the file has been neither applied nor refused. Any thread. */
+    boolean isPending() {
+        return pending;
+    }
+
+    /** Requests a run ahead of the schedule. Any thread. */
+    void runSoon(Executor executor) {
+        try {
+            executor.execute(this);
+        } catch (RejectedExecutionException e) {
+            LOG.log(System.Logger.Level.DEBUG, "An early run was rejected; the scheduled one follows", e);
+        }
+    }
+
     @Override
     public void run() {
+        if (running.compareAndSet(false, true)) {
+            try {
+                runOnce();
+            } finally {
+                running.set(false);
+            }
+        }
+    }
+
+    private void runOnce() {
         if (done) {
             return;
         }
@@ -143,12 +172,16 @@ final class BootDefinitions implements Runnable {
 
     private void succeeded(boolean all) {
         done = all;
+        pending = false;
         told = "";
         tell(true, all ? "applied" : "applied to the VPNs that are served here");
     }
 
     /** Said once for each cause. */
     private void failed(String why) {
+        if (done) {
+            pending = false;
+        }
         tell(false, why);
         if (!why.equals(told)) {
             told = why;

@@ -69,6 +69,7 @@ public final class EngineBroker implements Broker {
     private final Events events = new Events();
     private final HistoryWatch history;
     private final EngineDefinitions definitions;
+    private volatile @Nullable BootDefinitions definitionsFile;
     private volatile @Nullable ScheduledFuture<?> bootDefinitions;
     private volatile @Nullable ScheduledFuture<?> vpnWatch;
     private volatile @Nullable ScheduledFuture<?> historyWatch;
@@ -150,6 +151,7 @@ public final class EngineBroker implements Broker {
     public void applyAtBoot(Path file, OnConflict onConflict) {
         BootDefinitions boot =
                 new BootDefinitions(file, onConflict, definitions, new KnownVpns()::find, this::reportHealth);
+        definitionsFile = boot;
         long millis = parts.settings().dutyInterval().toMillis();
         bootDefinitions = parts.threads()
                 .duties()
@@ -272,6 +274,17 @@ public final class EngineBroker implements Broker {
         return new ClientVpn(
                         vpn(life).of(client.username()), life, life.accesses().of(client))
                 .connected();
+    }
+
+    @Override
+    public void requireStarted(String vpnName) {
+        BootDefinitions boot = definitionsFile;
+        if (boot != null && database != null && boot.isPending()) {
+            // WildFly skips periodic tasks until it has booted, and the caller may be a bean that the boot waits for.
+            boot.runSoon(parts.threads().duties());
+            throw new BrokerException(ErrorCode.VPN_STARTING, "The definitions file has not been applied yet");
+        }
+        life(vpnName).tenure();
     }
 
     @Override

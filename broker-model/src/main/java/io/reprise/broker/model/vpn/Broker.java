@@ -33,6 +33,16 @@ public interface Broker {
      */
     MessageVpn vpn(String name, ClientIdentity client);
 
+    /**
+     * Checks, without waiting, that a VPN is ready for its first client.
+     *
+     * @throws io.reprise.broker.model.error.BrokerException {@code VPN_STARTING} while it is recovering or the definitions file is still to
+     *     be applied; another code if waiting would not help
+     */
+    default void requireStarted(String vpnName) {
+        vpn(vpnName);
+    }
+
     /** The names of all VPNs that are known here, sorted; before the database was reached the default one alone. */
     List<String> vpnNames();
 

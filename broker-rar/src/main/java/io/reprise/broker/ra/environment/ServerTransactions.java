@@ -2,6 +2,7 @@ package io.reprise.broker.ra.environment;
 
 import io.reprise.broker.ra.xa.NamedResource;
 import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
@@ -74,6 +75,37 @@ public final class ServerTransactions {
             }
         } catch (IllegalStateException e) {
             LOG.log(Level.DEBUG, "the transaction has ended already", e);
+        }
+    }
+
+    /** Whether this thread is still associated with a transaction that was rolled back, as it is after a time-out. */
+    public boolean isRolledBack() {
+        int status = registry == null ? Status.STATUS_NO_TRANSACTION : registry.getTransactionStatus();
+        return status == Status.STATUS_ROLLING_BACK
+                || status == Status.STATUS_ROLLEDBACK
+                || status == Status.STATUS_UNKNOWN;
+    }
+
+    /** Runs the action when this thread's transaction has ended, or at once if it has none that can commit. */
+    public void afterCompletion(Runnable action) {
+        try {
+            if (registry != null && registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
+                registry.registerInterposedSynchronization(new AfterCompletion(action));
+                return;
+            }
+        } catch (IllegalStateException e) {
+            LOG.log(Level.DEBUG, "the transaction has ended already", e);
+        }
+        action.run();
+    }
+
+    private record AfterCompletion(Runnable action) implements Synchronization {
+        @Override
+        public void beforeCompletion() {}
+
+        @Override
+        public void afterCompletion(int status) {
+            action.run();
         }
     }
 

@@ -6,12 +6,14 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A connection's seat in branches: which unit takes its work now, and which of its deliveries each undecided unit holds. */
 final class BranchSeat implements ConnectionBranch {
     private final Map<WorkUnit, List<ClientDelivery>> taken = new IdentityHashMap<>();
     private @Nullable WorkUnit joined;
+    private volatile BooleanSupplier callerIsRolledBack = () -> false;
 
     @Override
     public synchronized void join(WorkUnit unit) {
@@ -34,6 +36,16 @@ final class BranchSeat implements ConnectionBranch {
     @Override
     public void returned(WorkUnit unit) {
         end(unit).forEach(ClientDelivery::release);
+    }
+
+    @Override
+    public void refuseWorkWhen(BooleanSupplier rolledBack) {
+        callerIsRolledBack = rolledBack;
+    }
+
+    /** A transaction's status changes before its branch ends, so there is no race if this is asked after finding no branch. */
+    boolean refusesWork() {
+        return callerIsRolledBack.getAsBoolean();
     }
 
     synchronized boolean isJoined() {

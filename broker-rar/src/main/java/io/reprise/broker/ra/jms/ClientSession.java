@@ -54,7 +54,9 @@ final class ClientSession {
     /** Gets a message for a receiving application, on its thread; waits as told, see {@link ConsumerLink#receive}. */
     void pull(JmsConsumerId id, long timeoutMillis) throws JMSException {
         ConsumerLink link = links.get(id);
+        work.requireNotRolledBack(null);
         ClientDelivery delivery = link == null ? null : link.receive(timeoutMillis);
+        work.requireNotRolledBack(delivery);
         if (delivery != null) {
             dispatch.accept(delivery);
         }

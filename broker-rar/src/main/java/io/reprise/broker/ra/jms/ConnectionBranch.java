@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.jms;
 
 import io.reprise.broker.model.publish.WorkUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * The seat of a connection in a transaction that somebody else decides: the hook for a managed connection's XAResource or local
@@ -33,4 +34,10 @@ public interface ConnectionBranch {
      * its attempt counted [spec 4.3].
      */
     void returned(WorkUnit unit);
+
+    /**
+     * Refuses sends and receives while the calling thread's transaction is rolled back. After a time-out the transaction manager ends the
+     * branch from another thread, and the application's further work would otherwise be committed by itself.
+     */
+    void refuseWorkWhen(BooleanSupplier callerIsRolledBack);
 }

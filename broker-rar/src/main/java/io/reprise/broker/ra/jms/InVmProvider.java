@@ -275,7 +275,14 @@ final class InVmProvider extends ImmediateProvider implements ListenerPump.Troub
     @Override
     public void rollback(JmsTransactionInfo transaction, @Nullable JmsTransactionInfo next, AsyncResult request) {
         markBegun(next);
-        run(request, () -> session(transaction.getSessionId()).work().rollback());
+        run(request, () -> {
+            SessionWork work = session(transaction.getSessionId()).work();
+            if (next == null) {
+                work.rollbackAtClose();
+            } else {
+                work.rollback();
+            }
+        });
     }
 
     @Override

@@ -160,19 +160,27 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
     @Override
     public Session createSession(boolean transacted, int mode) throws JMSException {
         checkClosedOrFailed();
-        return createSession(getSessionAcknowledgeMode(transacted, mode), Domain.ANY, temporaries);
+        return createSession(sessionMode(transacted, mode), Domain.ANY, temporaries);
     }
 
     @Override
     public QueueSession createQueueSession(boolean transacted, int mode) throws JMSException {
         checkClosedOrFailed();
-        return createSession(getSessionAcknowledgeMode(transacted, mode), Domain.QUEUE, temporaries);
+        return createSession(sessionMode(transacted, mode), Domain.QUEUE, temporaries);
     }
 
     @Override
     public TopicSession createTopicSession(boolean transacted, int mode) throws JMSException {
         checkClosedOrFailed();
-        return createSession(getSessionAcknowledgeMode(transacted, mode), Domain.TOPIC, temporaries);
+        return createSession(sessionMode(transacted, mode), Domain.TOPIC, temporaries);
+    }
+
+    /** Combines the two arguments of {@code createSession}. The common {@code (false, 0)} means automatic acknowledgement. */
+    public static int sessionMode(boolean transacted, int acknowledgeMode) {
+        if (transacted) {
+            return Session.SESSION_TRANSACTED;
+        }
+        return acknowledgeMode == Session.SESSION_TRANSACTED ? Session.AUTO_ACKNOWLEDGE : acknowledgeMode;
     }
 
     JmsSessionId openSession(int sessionMode, BranchSeat seat) throws JMSException {
@@ -209,11 +217,6 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
     /** The session checks ownership by name, so that the owner can also consume from a copy such as JMSReplyTo. */
     @Override
     protected void checkConsumeFromTemporaryDestination(JmsTemporaryDestination destination) {}
-
-    /** As its close would, for who goes on with it: a pool. Its sessions must be closed. */
-    public void deleteTemporaryDestinations() throws JMSException {
-        temporaries.deleteAll();
-    }
 
     @Override
     public synchronized @Nullable String getClientID() throws JMSException {

@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one session of a client has done and not finished: what it was presented, and its transaction. Each thing done goes where it
@@ -22,6 +23,8 @@ import java.util.concurrent.Executor;
  * Used by one thread at a time, save {@link #close}; no lock is held while the engine commits.
  */
 final class SessionWork {
+    private static final System.Logger LOG = System.getLogger(SessionWork.class.getName());
+
     private final MessageVpn vpn;
     private final BranchSeat branch;
     private final AcknowledgeMode mode;
@@ -63,6 +66,7 @@ final class SessionWork {
             return;
         }
         if (mode == AcknowledgeMode.TRANSACTED) {
+            requireNotRolledBack(null);
             synchronized (this) {
                 transaction.publish(message);
             }
@@ -72,6 +76,7 @@ final class SessionWork {
     }
 
     private void sendAlone(Message message) throws JMSException {
+        requireNotRolledBack(null);
         CommitOutcome outcome = vpn.commit(WorkUnit.sending(message));
         if (!(outcome instanceof CommitOutcome.Stored || outcome instanceof CommitOutcome.Admitted)) {
             throw JmsErrors.of(outcome);
@@ -86,7 +91,25 @@ final class SessionWork {
                     "direct, in a transaction",
                     "PERSISTENT or NON_PERSISTENT, or no transaction");
         }
+        requireNotRolledBack(null);
         vpn.live().publish(message);
+    }
+
+    /**
+     * Throws if the caller's JTA transaction has been rolled back.
+     *
+     * @param unseen a delivery on its way to the application, which is then returned to its endpoint
+     */
+    void requireNotRolledBack(@Nullable ClientDelivery unseen) {
+        if (!branch.refusesWork()) {
+            return;
+        }
+        if (unseen != null) {
+            fail(unseen);
+        }
+        throw new BrokerException(
+                ErrorCode.NOT_ALLOWED,
+                "Cannot send or receive: the JTA transaction has been rolled back, possibly after a time-out");
     }
 
     /** Sends a message by itself without waiting. */
@@ -102,6 +125,7 @@ final class SessionWork {
             return;
         }
         if (delivery.present() && !branch.acknowledge(delivery)) {
+            requireNotRolledBack(delivery);
             synchronized (this) {
                 presented.add(delivery);
             }
@@ -114,7 +138,14 @@ final class SessionWork {
             acknowledgeLive(delivery);
         } else if (delivery.is(State.IN_UNIT) || branch.acknowledge(delivery)) {
             forget(delivery);
-        } else if (mode == AcknowledgeMode.TRANSACTED) {
+        } else {
+            requireNotRolledBack(delivery);
+            acknowledgeOutsideBranch(delivery);
+        }
+    }
+
+    private void acknowledgeOutsideBranch(ClientDelivery delivery) throws JMSException {
+        if (mode == AcknowledgeMode.TRANSACTED) {
             acknowledgeInTransaction(delivery);
         } else if (mode == AcknowledgeMode.DUPS_OK) {
             acknowledgeLazily(delivery);
@@ -234,6 +265,21 @@ final class SessionWork {
         throw JmsErrors.ofCommit(outcome);
     }
 
+    /** Rolls back because the session is closing. Discarded sends usually mean a forgotten commit, so they are logged. */
+    void rollbackAtClose() {
+        List<Message> discarded;
+        synchronized (this) {
+            discarded = List.copyOf(transaction.publishes());
+        }
+        if (!discarded.isEmpty()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "A transacted session was closed without commit() or rollback(). Discarded " + discarded.size()
+                            + " sent message(s), the first to " + discarded.get(0).topic());
+        }
+        rollback();
+    }
+
     /** Drops the session's transaction; the client drops what it had buffered for those who took part. */
     void rollback() {
         List<ClientDelivery> deliveries;
@@ -252,7 +298,7 @@ final class SessionWork {
      * way are on disk; past the first that isn't stored none is waited for: what kept it keeps the others.
      */
     void close() {
-        rollback();
+        rollbackAtClose();
         recover();
         for (PendingOutcome pending : allAcknowledging()) {
             if (!(pending.await() instanceof CommitOutcome.Stored)) {

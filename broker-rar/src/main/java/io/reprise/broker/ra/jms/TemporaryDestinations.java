@@ -75,6 +75,10 @@ public final class TemporaryDestinations {
         remove(name);
     }
 
+    public boolean isEmpty() {
+        return byName.isEmpty();
+    }
+
     /** Deletes all of them with their messages. Blocks for the database and never throws. */
     public void deleteAll() {
         byName.keySet().forEach(this::remove);

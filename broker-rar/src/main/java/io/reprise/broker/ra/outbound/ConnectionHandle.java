@@ -1,7 +1,12 @@
 package io.reprise.broker.ra.outbound;
 
 import io.reprise.broker.ra.environment.Login;
+import io.reprise.broker.ra.environment.ServerTransactions;
+import io.reprise.broker.ra.jms.Domain;
+import io.reprise.broker.ra.jms.LeakDetector;
+import io.reprise.broker.ra.jms.RepriseConnection;
 import io.reprise.broker.ra.jms.RepriseMetaData;
+import io.reprise.broker.ra.jms.TemporaryDestinations;
 import jakarta.jms.ConnectionConsumer;
 import jakarta.jms.ConnectionMetaData;
 import jakarta.jms.Destination;
@@ -10,67 +15,131 @@ import jakarta.jms.IllegalStateException;
 import jakarta.jms.InvalidClientIDException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
-import jakarta.jms.QueueConnection;
 import jakarta.jms.QueueSession;
 import jakarta.jms.ServerSessionPool;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;
-import jakarta.jms.TopicConnection;
 import jakarta.jms.TopicSession;
-import jakarta.resource.ResourceException;
-import jakarta.resource.spi.ConnectionManager;
+import jakarta.jms.XAQueueConnection;
+import jakarta.jms.XAQueueSession;
+import jakarta.jms.XASession;
+import jakarta.jms.XATopicConnection;
+import jakarta.jms.XATopicSession;
+import java.lang.ref.Reference;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A connection as an application in a container holds it: it costs nothing until its one session is made, which takes a managed
  * connection from the pool. At most one session at a time, no listeners [JMS 3.1 §12.2]. Thread-safe.
  */
-final class ConnectionHandle implements QueueConnection, TopicConnection {
-    private final RepriseManagedConnectionFactory factory;
-    private final ConnectionManager manager;
+final class ConnectionHandle implements XAQueueConnection, XATopicConnection {
+    private final ConnectionSource source;
     private final Login login;
-    private @Nullable SessionHandle session;
+    private final Held held = new Held();
+    private LeakDetector.@Nullable Watch leakWatch;
+    private @Nullable ServerTransactions transactions;
     private boolean started;
     private boolean closed;
 
+    /** What is released if the application drops the connection. Must not reference the handle. */
+    private static final class Held {
+        final TemporaryDestinations temporaries = new TemporaryDestinations();
+        volatile @Nullable PooledSession session;
+
+        @Nullable
+        PooledSession openSession() {
+            PooledSession last = session;
+            return last != null && last.isOpen() ? last : null;
+        }
+
+        void releaseLeaked() {
+            PooledSession open = openSession();
+            if (open != null) {
+                open.closeLeaked();
+            }
+            temporaries.deleteAll();
+        }
+    }
+
+    interface Call<T, E extends Exception> {
+        T call() throws E;
+    }
+
+    interface Action {
+        void run() throws JMSException;
+    }
+
     /** @param login who the application says it is */
-    ConnectionHandle(RepriseManagedConnectionFactory factory, ConnectionManager manager, Login login) {
-        this.factory = factory;
-        this.manager = manager;
+    ConnectionHandle(ConnectionSource source, Login login) {
+        this.source = source;
         this.login = login;
     }
 
-    @Override
-    public SessionHandle createSession(boolean transacted, int acknowledgeMode) throws JMSException {
-        return open(transacted ? Session.SESSION_TRANSACTED : acknowledgeMode);
+    /** Keeps this connection from being released as leaked during a call, which may be the application's last use of it. */
+    <T, E extends Exception> T call(Call<T, E> call) throws E {
+        try {
+            return call.call();
+        } finally {
+            Reference.reachabilityFence(this);
+        }
+    }
+
+    /** Like {@link #call}, without a result. */
+    void run(Action action) throws JMSException {
+        try {
+            action.run();
+        } finally {
+            Reference.reachabilityFence(this);
+        }
     }
 
     @Override
     public SessionHandle createSession(int sessionMode) throws JMSException {
-        return open(sessionMode);
+        return open(sessionMode, Domain.ANY);
     }
 
     @Override
     public SessionHandle createSession() throws JMSException {
-        return open(Session.AUTO_ACKNOWLEDGE);
+        return open(Session.AUTO_ACKNOWLEDGE, Domain.ANY);
+    }
+
+    @Override
+    public Session createSession(boolean transacted, int acknowledgeMode) throws JMSException {
+        return open(RepriseConnection.sessionMode(transacted, acknowledgeMode), Domain.ANY);
     }
 
     @Override
     public QueueSession createQueueSession(boolean transacted, int acknowledgeMode) throws JMSException {
-        return createSession(transacted, acknowledgeMode);
+        return open(RepriseConnection.sessionMode(transacted, acknowledgeMode), Domain.QUEUE);
     }
 
     @Override
     public TopicSession createTopicSession(boolean transacted, int acknowledgeMode) throws JMSException {
-        return createSession(transacted, acknowledgeMode);
+        return open(RepriseConnection.sessionMode(transacted, acknowledgeMode), Domain.TOPIC);
+    }
+
+    @Override
+    public XASession createXASession() throws JMSException {
+        return open(Session.AUTO_ACKNOWLEDGE, Domain.ANY);
+    }
+
+    @Override
+    public XAQueueSession createXAQueueSession() throws JMSException {
+        return open(Session.AUTO_ACKNOWLEDGE, Domain.QUEUE);
+    }
+
+    @Override
+    public XATopicSession createXATopicSession() throws JMSException {
+        return open(Session.AUTO_ACKNOWLEDGE, Domain.TOPIC);
     }
 
     @Override
     public synchronized void start() throws JMSException {
         requireOpen();
         started = true;
+        PooledSession session = held.openSession();
         if (session != null) {
-            session.start();
+            session.connection().start();
         }
     }
 
@@ -81,21 +150,29 @@ final class ConnectionHandle implements QueueConnection, TopicConnection {
 
     @Override
     public void close() throws JMSException {
-        SessionHandle leaving;
         synchronized (this) {
             closed = true;
-            leaving = session;
-            session = null;
+            if (leakWatch != null) {
+                leakWatch.cancel();
+            }
         }
-        if (leaving != null) {
-            leaving.close();
+        PooledSession leaving = held.openSession();
+        try {
+            if (leaving != null) {
+                leaving.close();
+            }
+        } finally {
+            if (transactions != null && !held.temporaries.isEmpty()) {
+                // The caller's transaction may have sent to one of them, and must still be able to commit.
+                transactions.afterCompletion(held.temporaries::deleteAll);
+            }
         }
     }
 
     @Override
     public synchronized @Nullable String getClientID() throws JMSException {
         requireOpen();
-        return factory.getClientId().isEmpty() ? null : factory.getClientId();
+        return source.clientId();
     }
 
     @Override
@@ -157,39 +234,23 @@ final class ConnectionHandle implements QueueConnection, TopicConnection {
         throw Forbidden.inContainer("Connection.createSharedDurableConnectionConsumer");
     }
 
-    private synchronized SessionHandle open(int acknowledgeMode) throws JMSException {
+    private synchronized SessionHandle open(int sessionMode, Domain domain) throws JMSException {
         requireOpen();
-        if (session != null) {
+        if (held.openSession() != null) {
             throw new IllegalStateException(
                     "a connection of an application in a container has one session at a time; close the other first");
         }
-        SessionHandle made = allocate(acknowledgeMode);
-        made.whenClosed(() -> forget(made));
+        PooledSession made = source.allocate(login);
+        made.open(new PooledSession.Options(source.mode().sessionMode(sessionMode), domain, held.temporaries));
+        held.session = made;
+        if (leakWatch == null) {
+            transactions = source.environment().transactions();
+            leakWatch = source.watch(this, held::releaseLeaked);
+        }
         if (started) {
-            made.start();
+            made.connection().start();
         }
-        session = made;
-        return made;
-    }
-
-    private SessionHandle allocate(int acknowledgeMode) throws JMSException {
-        try {
-            return (SessionHandle) manager.allocateConnection(factory, new SessionRequest(acknowledgeMode, login));
-        } catch (ResourceException e) {
-            if (e.getCause() instanceof JMSException cause) {
-                throw cause;
-            }
-            JMSException failure = new JMSException("no connection from the pool: " + e.getMessage());
-            failure.initCause(e);
-            failure.setLinkedException(e);
-            throw failure;
-        }
-    }
-
-    private synchronized void forget(SessionHandle closing) {
-        if (session == closing) {
-            session = null;
-        }
+        return new SessionHandle(this, made);
     }
 
     private void requireOpen() throws IllegalStateException {

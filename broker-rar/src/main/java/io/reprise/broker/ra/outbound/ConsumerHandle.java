@@ -12,25 +12,27 @@ import org.jspecify.annotations.Nullable;
 
 /** A consumer in a container: receives, never listens [JMS 3.1 §12.2]. One thread at a time. */
 final class ConsumerHandle implements QueueReceiver, TopicSubscriber {
+    private final ConnectionHandle parent;
     private final JmsMessageConsumer consumer;
 
-    ConsumerHandle(JmsMessageConsumer consumer) {
+    ConsumerHandle(ConnectionHandle parent, JmsMessageConsumer consumer) {
+        this.parent = parent;
         this.consumer = consumer;
     }
 
     @Override
     public @Nullable Message receive() throws JMSException {
-        return consumer.receive();
+        return parent.call(() -> consumer.receive());
     }
 
     @Override
     public @Nullable Message receive(long timeout) throws JMSException {
-        return consumer.receive(timeout);
+        return parent.call(() -> consumer.receive(timeout));
     }
 
     @Override
     public @Nullable Message receiveNoWait() throws JMSException {
-        return consumer.receiveNoWait();
+        return parent.call(() -> consumer.receiveNoWait());
     }
 
     @Override

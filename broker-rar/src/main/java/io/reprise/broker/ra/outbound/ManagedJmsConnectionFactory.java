@@ -1,64 +1,97 @@
 package io.reprise.broker.ra.outbound;
 
-import io.reprise.broker.ra.environment.Login;
+import io.reprise.broker.ra.jms.RepriseConnectionFactory;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.QueueConnection;
-import jakarta.jms.QueueConnectionFactory;
 import jakarta.jms.TopicConnection;
-import jakarta.jms.TopicConnectionFactory;
+import jakarta.jms.XAConnection;
+import jakarta.jms.XAJMSContext;
+import jakarta.jms.XAQueueConnection;
+import jakarta.jms.XAQueueConnectionFactory;
+import jakarta.jms.XATopicConnection;
+import jakarta.jms.XATopicConnectionFactory;
 import jakarta.resource.Referenceable;
-import jakarta.resource.spi.ConnectionManager;
 import java.io.Serial;
 import java.io.Serializable;
 import javax.naming.Reference;
 import org.apache.qpid.jms.exceptions.JmsExceptionSupport;
 import org.jspecify.annotations.Nullable;
 
-/** What applications look up as {@code java:/jms/RepriseConnectionFactory}. Thread-safe. */
+/** The factory that the server binds for a connection definition; see {@link ConnectionMode}. Thread-safe. */
 public final class ManagedJmsConnectionFactory
-        implements QueueConnectionFactory, TopicConnectionFactory, Referenceable, Serializable {
+        implements XAQueueConnectionFactory, XATopicConnectionFactory, Referenceable, Serializable {
     @Serial
     private static final long serialVersionUID = 1L;
 
     private final RepriseManagedConnectionFactory managedFactory;
-    private final transient ConnectionManager manager;
+    private final transient ConnectionSource source;
     private @Nullable Reference reference;
 
-    ManagedJmsConnectionFactory(RepriseManagedConnectionFactory managedFactory, ConnectionManager manager) {
+    ManagedJmsConnectionFactory(RepriseManagedConnectionFactory managedFactory, ConnectionSource source) {
         this.managedFactory = managedFactory;
-        this.manager = manager;
+        this.source = source;
     }
 
     @Override
-    public Connection createConnection() {
-        return open();
+    public Connection createConnection() throws JMSException {
+        return createConnection(null, null);
     }
 
     @Override
     public Connection createConnection(@Nullable String user, @Nullable String password) throws JMSException {
-        return open(user, password);
+        return source.open(user, password, RepriseConnectionFactory::createConnection, handle -> handle);
     }
 
     @Override
-    public QueueConnection createQueueConnection() {
-        return open();
+    public QueueConnection createQueueConnection() throws JMSException {
+        return createQueueConnection(null, null);
     }
 
     @Override
     public QueueConnection createQueueConnection(@Nullable String user, @Nullable String password) throws JMSException {
-        return open(user, password);
+        return source.open(user, password, RepriseConnectionFactory::createQueueConnection, handle -> handle);
     }
 
     @Override
-    public TopicConnection createTopicConnection() {
-        return open();
+    public TopicConnection createTopicConnection() throws JMSException {
+        return createTopicConnection(null, null);
     }
 
     @Override
     public TopicConnection createTopicConnection(@Nullable String user, @Nullable String password) throws JMSException {
-        return open(user, password);
+        return source.open(user, password, RepriseConnectionFactory::createTopicConnection, handle -> handle);
+    }
+
+    @Override
+    public XAConnection createXAConnection() throws JMSException {
+        return createXAConnection(null, null);
+    }
+
+    @Override
+    public XAConnection createXAConnection(@Nullable String user, @Nullable String password) throws JMSException {
+        return source.open(user, password, RepriseConnectionFactory::createXAConnection, handle -> handle);
+    }
+
+    @Override
+    public XAQueueConnection createXAQueueConnection() throws JMSException {
+        return createXAQueueConnection(null, null);
+    }
+
+    @Override
+    public XAQueueConnection createXAQueueConnection(@Nullable String user, @Nullable String password) throws JMSException {
+        return source.open(user, password, RepriseConnectionFactory::createXAQueueConnection, handle -> handle);
+    }
+
+    @Override
+    public XATopicConnection createXATopicConnection() throws JMSException {
+        return createXATopicConnection(null, null);
+    }
+
+    @Override
+    public XATopicConnection createXATopicConnection(@Nullable String user, @Nullable String password) throws JMSException {
+        return source.open(user, password, RepriseConnectionFactory::createXATopicConnection, handle -> handle);
     }
 
     @Override
@@ -68,7 +101,7 @@ public final class ManagedJmsConnectionFactory
 
     @Override
     public JMSContext createContext(int sessionMode) {
-        return new ContextHandle(open(), sessionMode);
+        return createContext(null, null, sessionMode);
     }
 
     @Override
@@ -79,7 +112,29 @@ public final class ManagedJmsConnectionFactory
     @Override
     public JMSContext createContext(@Nullable String user, @Nullable String password, int sessionMode) {
         try {
-            return new ContextHandle(open(user, password), sessionMode);
+            return source.open(
+                    user,
+                    password,
+                    (plain, name, secret) -> plain.createContext(name, secret, sessionMode),
+                    handle -> new ContextHandle(handle, sessionMode));
+        } catch (JMSException e) {
+            throw JmsExceptionSupport.createRuntimeException(e);
+        }
+    }
+
+    @Override
+    public XAJMSContext createXAContext() {
+        return createXAContext(null, null);
+    }
+
+    @Override
+    public XAJMSContext createXAContext(@Nullable String user, @Nullable String password) {
+        try {
+            return source.open(
+                    user,
+                    password,
+                    RepriseConnectionFactory::createXAContext,
+                    handle -> new ContextHandle(handle, JMSContext.AUTO_ACKNOWLEDGE));
         } catch (JMSException e) {
             throw JmsExceptionSupport.createRuntimeException(e);
         }
@@ -103,16 +158,5 @@ public final class ManagedJmsConnectionFactory
     /** The client id of its connections; empty: none. */
     public String clientId() {
         return managedFactory.getClientId();
-    }
-
-    private ConnectionHandle open() {
-        return new ConnectionHandle(managedFactory, manager, Login.NONE);
-    }
-
-    /** Who gives a wrong password is told now, though nothing is connected yet. */
-    private ConnectionHandle open(@Nullable String user, @Nullable String password) throws JMSException {
-        Login login = user == null || user.isEmpty() ? Login.NONE : new Login(user, password == null ? "" : password);
-        managedFactory.requireRight(login);
-        return new ConnectionHandle(managedFactory, manager, login);
     }
 }

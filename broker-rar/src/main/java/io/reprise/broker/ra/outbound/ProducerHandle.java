@@ -10,9 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A producer in a container: never asynchronous [JMS 3.1 §12.2]. One thread at a time. */
 class ProducerHandle implements MessageProducer {
+    private final ConnectionHandle parent;
     private final JmsMessageProducer producer;
 
-    ProducerHandle(JmsMessageProducer producer) {
+    ProducerHandle(ConnectionHandle parent, JmsMessageProducer producer) {
+        this.parent = parent;
         this.producer = producer;
     }
 
@@ -88,7 +90,7 @@ class ProducerHandle implements MessageProducer {
 
     @Override
     public void send(Message message) throws JMSException {
-        producer.send(message);
+        parent.run(() -> producer.send(message));
     }
 
     @Override
@@ -98,7 +100,7 @@ class ProducerHandle implements MessageProducer {
 
     @Override
     public void send(Message message, int deliveryMode, int priority, long timeToLive) throws JMSException {
-        producer.send(message, deliveryMode, priority, timeToLive);
+        parent.run(() -> producer.send(message, deliveryMode, priority, timeToLive));
     }
 
     @Override
@@ -109,7 +111,7 @@ class ProducerHandle implements MessageProducer {
 
     @Override
     public void send(Destination destination, Message message) throws JMSException {
-        producer.send(destination, message);
+        parent.run(() -> producer.send(destination, message));
     }
 
     @Override
@@ -120,7 +122,7 @@ class ProducerHandle implements MessageProducer {
     @Override
     public void send(Destination destination, Message message, int deliveryMode, int priority, long timeToLive)
             throws JMSException {
-        producer.send(destination, message, deliveryMode, priority, timeToLive);
+        parent.run(() -> producer.send(destination, message, deliveryMode, priority, timeToLive));
     }
 
     @Override

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The same for topics alone. */
 final class PublisherHandle extends ProducerHandle implements TopicPublisher {
-    PublisherHandle(JmsMessageProducer producer) {
-        super(producer);
+    PublisherHandle(ConnectionHandle parent, JmsMessageProducer producer) {
+        super(parent, producer);
     }
 
     @Override

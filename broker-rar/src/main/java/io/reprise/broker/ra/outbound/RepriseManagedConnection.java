@@ -2,6 +2,7 @@ package io.reprise.broker.ra.outbound;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.VpnEndListeners;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterEnvironments;
 import io.reprise.broker.ra.environment.Login;
@@ -42,10 +43,13 @@ final class RepriseManagedConnection implements ManagedConnection {
     private final VpnXaResource resource;
     private final ManagedLocalTransaction localTransaction;
     private final List<ConnectionEventListener> listeners = new CopyOnWriteArrayList<>();
-    private final List<SessionHandle> handles = new ArrayList<>();
+    private final List<PooledSession> handles = new ArrayList<>();
     private @Nullable RepriseConnection connection;
     private @Nullable PrintWriter logWriter;
     private boolean destroyed;
+    private Runnable stopWatchingVpn = () -> {};
+    private volatile boolean broken;
+    private volatile boolean disconnectAtCleanup;
 
     RepriseManagedConnection(AdapterEnvironments adapter, String vpnName, Login login, ConnectionSettings settings) {
         this.adapter = adapter;
@@ -66,9 +70,8 @@ final class RepriseManagedConnection implements ManagedConnection {
 
     /** A new handle with a session of its own. */
     @Override
-    public SessionHandle getConnection(Subject subject, ConnectionRequestInfo request) throws ResourceException {
-        int mode = request instanceof SessionRequest wanted ? wanted.acknowledgeMode() : Session.AUTO_ACKNOWLEDGE;
-        SessionHandle handle = new SessionHandle(mode);
+    public PooledSession getConnection(Subject subject, ConnectionRequestInfo request) throws ResourceException {
+        PooledSession handle = new PooledSession();
         attach(handle);
         return handle;
     }
@@ -76,30 +79,30 @@ final class RepriseManagedConnection implements ManagedConnection {
     /** The handle goes on with a session of this connection. */
     @Override
     public void associateConnection(Object handle) throws ResourceException {
-        if (!(handle instanceof SessionHandle ours)) {
+        if (!(handle instanceof PooledSession ours)) {
             throw new ResourceAdapterInternalException("no handle of this adapter: " + handle);
         }
         ours.detach();
         attach(ours);
     }
 
-    /**
-     * As new: every handle is detached, its session closed, what was not committed comes to nothing, and temporary destinations are gone:
-     * the next who gets it is another.
-     */
+    /** Detaches every handle and closes its session, which discards uncommitted local work. */
     @Override
     public void cleanup() throws ResourceException {
-        List<SessionHandle> left;
+        List<PooledSession> left;
         synchronized (this) {
             left = List.copyOf(handles);
             handles.clear();
         }
-        left.forEach(SessionHandle::detach);
+        left.forEach(PooledSession::detach);
+        if (disconnectAtCleanup) {
+            disconnectAtCleanup = false;
+            disconnect();
+        }
         RepriseConnection open = open();
         if (open != null) {
             try {
                 open.stop();
-                open.deleteTemporaryDestinations();
             } catch (JMSException e) {
                 throw new ResourceException("the connection is broken", e);
             }
@@ -108,9 +111,26 @@ final class RepriseManagedConnection implements ManagedConnection {
 
     @Override
     public void destroy() throws ResourceException {
-        RepriseConnection open;
         synchronized (this) {
             destroyed = true;
+        }
+        disconnect();
+    }
+
+    /** Whether the pool may hand it out again. */
+    synchronized boolean isValid() {
+        return !destroyed && !broken;
+    }
+
+    /** Closes the underlying connection on return to the pool; the next handle opens a new one. */
+    void disconnectAtCleanup() {
+        disconnectAtCleanup = true;
+    }
+
+    private void disconnect() throws ResourceException {
+        RepriseConnection open;
+        synchronized (this) {
+            stopWatchingVpn.run();
             open = connection;
             connection = null;
         }
@@ -172,7 +192,7 @@ final class RepriseManagedConnection implements ManagedConnection {
     }
 
     /** The application has closed the handle. */
-    void closed(SessionHandle handle) {
+    void closed(PooledSession handle) {
         synchronized (this) {
             handles.remove(handle);
         }
@@ -182,7 +202,7 @@ final class RepriseManagedConnection implements ManagedConnection {
     }
 
     /** The application has ended its session's own transaction. */
-    void locallyEnded(SessionHandle handle, boolean committed) {
+    void locallyEnded(PooledSession handle, boolean committed) {
         ConnectionEvent event = new ConnectionEvent(
                 this,
                 committed ? ConnectionEvent.LOCAL_TRANSACTION_COMMITTED : ConnectionEvent.LOCAL_TRANSACTION_ROLLEDBACK);
@@ -198,13 +218,15 @@ final class RepriseManagedConnection implements ManagedConnection {
 
     /** The connection can't be used any more: the pool drops it. */
     private void failed(JMSException e) {
+        broken = true;
         ConnectionEvent event = new ConnectionEvent(this, ConnectionEvent.CONNECTION_ERROR_OCCURRED, e);
         listeners.forEach(listener -> listener.connectionErrorOccurred(event));
     }
 
-    private void attach(SessionHandle handle) throws ResourceException {
+    private void attach(PooledSession handle) throws ResourceException {
         try {
-            handle.attach(this, session(handle.acknowledgeMode()));
+            required();
+            handle.attach(this);
         } catch (JMSException e) {
             throw new ResourceException("no session: " + e.getMessage(), e);
         }
@@ -214,9 +236,9 @@ final class RepriseManagedConnection implements ManagedConnection {
     }
 
     /** In a transaction of the container the mode asked for has no meaning [JMS 3.1 §12.5]. */
-    private JmsSession session(int acknowledgeMode) throws JMSException {
-        int mode = isInTransaction() ? Session.AUTO_ACKNOWLEDGE : acknowledgeMode;
-        return (JmsSession) required().createSession(mode == Session.SESSION_TRANSACTED, mode);
+    JmsSession createSession(PooledSession.Options options) throws JMSException {
+        int mode = isInTransaction() ? Session.AUTO_ACKNOWLEDGE : options.sessionMode();
+        return required().createSession(mode, options.domain(), options.temporaries());
     }
 
     private synchronized @Nullable RepriseConnection open() {
@@ -240,8 +262,12 @@ final class RepriseManagedConnection implements ManagedConnection {
         try {
             AdapterEnvironment environment = adapter.environment();
             Broker broker = environment.engine().broker();
-            return RepriseConnection.open(
+            RepriseConnection opened = RepriseConnection.open(
                     broker.vpn(vpnName, login.identity(broker)), settings, environment.shortTasks());
+            opened.branch().refuseWorkWhen(environment.transactions()::isRolledBack);
+            stopWatchingVpn =
+                    broker.shared(VpnEndListeners.class, VpnEndListeners::new).add(vpnName, reason -> broken = true);
+            return opened;
         } catch (BrokerException e) {
             throw JmsErrors.of(e);
         }

@@ -1,25 +1,30 @@
 package io.reprise.broker.ra.outbound;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironments;
 import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.jms.ConnectionSettings;
 import io.reprise.broker.ra.jms.DeserializationAllowList;
-import io.reprise.broker.ra.jms.JmsErrors;
-import jakarta.jms.JMSException;
 import jakarta.resource.NotSupportedException;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ConnectionManager;
 import jakarta.resource.spi.ConnectionRequestInfo;
+import jakarta.resource.spi.InvalidPropertyException;
 import jakarta.resource.spi.ManagedConnection;
 import jakarta.resource.spi.ManagedConnectionFactory;
 import jakarta.resource.spi.ResourceAdapter;
 import jakarta.resource.spi.ResourceAdapterAssociation;
 import jakarta.resource.spi.UnavailableException;
+import jakarta.resource.spi.ValidatingManagedConnectionFactory;
 import jakarta.resource.spi.security.PasswordCredential;
 import java.io.PrintWriter;
 import java.io.Serial;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.format.DateTimeParseException;
+import java.util.HashSet;
 import java.util.Set;
 import javax.security.auth.Subject;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  * once by the container. Who a connection is for the VPN's access rules says the application, else the container's security context, else
  * the configuration; else it is client username {@code default}.
  */
-public class RepriseManagedConnectionFactory implements ManagedConnectionFactory, ResourceAdapterAssociation {
+public class RepriseManagedConnectionFactory
+        implements ManagedConnectionFactory, ValidatingManagedConnectionFactory, ResourceAdapterAssociation {
     @Serial
     private static final long serialVersionUID = 1L;
 
@@ -39,12 +45,29 @@ public class RepriseManagedConnectionFactory implements ManagedConnectionFactory
     private String password = "";
     private String deserializationAllowList = "*";
     private boolean sendDirect;
+    private String connectionMode = ConnectionMode.LOCAL_TRANSACTIONS.toString();
+    private String startupTimeout = "PT60S";
     private transient @Nullable ResourceAdapter resourceAdapter;
     private transient @Nullable PrintWriter logWriter;
 
     @Override
-    public Object createConnectionFactory(ConnectionManager manager) {
-        return new ManagedJmsConnectionFactory(this, manager);
+    public Object createConnectionFactory(ConnectionManager manager) throws ResourceException {
+        StartupWait startup = new StartupWait(parseStartupTimeout(), InstantSource.system());
+        return new ManagedJmsConnectionFactory(
+                this, new ConnectionSource(this, manager, ConnectionMode.parse(connectionMode), startup));
+    }
+
+    private Duration parseStartupTimeout() throws InvalidPropertyException {
+        String problem = "startupTimeout '" + startupTimeout + "', allowed: ISO 8601 such as PT60S, not negative";
+        try {
+            Duration timeout = Duration.parse(startupTimeout);
+            if (timeout.isNegative()) {
+                throw new InvalidPropertyException(problem);
+            }
+            return timeout;
+        } catch (DateTimeParseException e) {
+            throw new InvalidPropertyException(problem, e);
+        }
     }
 
     /** A plain JVM has its own factory: {@link io.reprise.broker.ra.jms.RepriseConnectionFactory}. */
@@ -56,7 +79,11 @@ public class RepriseManagedConnectionFactory implements ManagedConnectionFactory
     @Override
     public ManagedConnection createManagedConnection(Subject subject, ConnectionRequestInfo request)
             throws ResourceException {
-        return new RepriseManagedConnection(adapter(), vpn, login(subject, request), settings());
+        try {
+            return new RepriseManagedConnection(adapter(), vpn, login(subject, request), settings());
+        } catch (BrokerException e) {
+            throw new UnavailableException(e.getMessage(), e);
+        }
     }
 
     private Login login(@Nullable Subject subject, @Nullable ConnectionRequestInfo request) {
@@ -68,22 +95,22 @@ public class RepriseManagedConnectionFactory implements ManagedConnectionFactory
                 return new Login(credential.getUserName(), new String(credential.getPassword()));
             }
         }
+        return configuredLogin();
+    }
+
+    Login configuredLogin() {
         return userName.isEmpty() ? Login.NONE : new Login(userName, password);
     }
 
-    /** @throws JMSException if the password is wrong */
-    void requireRight(Login login) throws JMSException {
-        if (!login.equals(Login.NONE)) {
-            try {
-                login.identity(adapter().environment().engine().broker());
-            } catch (BrokerException e) {
-                throw JmsErrors.of(e);
-            } catch (ResourceException e) {
-                JMSException failure = new JMSException(e.getMessage());
-                failure.initCause(e);
-                throw failure;
+    @Override
+    public Set<ManagedConnection> getInvalidConnections(Set connections) {
+        Set<ManagedConnection> invalid = new HashSet<>();
+        for (Object connection : connections) {
+            if (connection instanceof RepriseManagedConnection ours && !ours.isValid()) {
+                invalid.add(ours);
             }
         }
+        return invalid;
     }
 
     /** Any idle one of the same user: they differ in nothing else, each session is made anew. */
@@ -92,6 +119,7 @@ public class RepriseManagedConnectionFactory implements ManagedConnectionFactory
             Set connections, Subject subject, ConnectionRequestInfo request) {
         for (Object connection : connections) {
             if (connection instanceof RepriseManagedConnection ours
+                    && ours.isValid()
                     && ours.vpnName().equals(vpn)
                     && ours.login().equals(login(subject, request))) {
                 return ours;
@@ -124,6 +152,33 @@ public class RepriseManagedConnectionFactory implements ManagedConnectionFactory
 
     public void setUserName(String value) {
         userName = value;
+    }
+
+    /** The name that {@code JMSConnectionFactoryDefinition} uses for {@code userName}. */
+    public String getUser() {
+        return userName;
+    }
+
+    public void setUser(String value) {
+        userName = value;
+    }
+
+    /** One of {@code local-transactions}, {@code managed} and {@code unmanaged}. */
+    public String getConnectionMode() {
+        return connectionMode;
+    }
+
+    public void setConnectionMode(String value) {
+        connectionMode = value;
+    }
+
+    /** How long connections wait for a starting broker, ISO 8601. */
+    public String getStartupTimeout() {
+        return startupTimeout;
+    }
+
+    public void setStartupTimeout(String value) {
+        startupTimeout = value;
     }
 
     public String getPassword() {
@@ -180,6 +235,8 @@ public class RepriseManagedConnectionFactory implements ManagedConnectionFactory
                 && userName.equals(that.userName)
                 && password.equals(that.password)
                 && deserializationAllowList.equals(that.deserializationAllowList)
+                && connectionMode.equals(that.connectionMode)
+                && startupTimeout.equals(that.startupTimeout)
                 && sendDirect == that.sendDirect;
     }
 
@@ -188,17 +245,17 @@ public class RepriseManagedConnectionFactory implements ManagedConnectionFactory
         return 31 * vpn.hashCode() + clientId.hashCode();
     }
 
-    private ConnectionSettings settings() {
+    ConnectionSettings settings() {
         return new ConnectionSettings(
                 clientId.isEmpty() ? null : clientId,
                 DeserializationAllowList.parse(deserializationAllowList),
                 sendDirect);
     }
 
-    private AdapterEnvironments adapter() throws ResourceException {
+    AdapterEnvironments adapter() {
         if (resourceAdapter instanceof AdapterEnvironments adapter) {
             return adapter;
         }
-        throw new UnavailableException("the connection factory belongs to no adapter");
+        throw new BrokerException(ErrorCode.VPN_STARTING, "the connection factory belongs to no adapter");
     }
 }

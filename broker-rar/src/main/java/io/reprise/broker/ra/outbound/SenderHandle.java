@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The same for queues alone. */
 final class SenderHandle extends ProducerHandle implements QueueSender {
-    SenderHandle(JmsMessageProducer producer) {
-        super(producer);
+    SenderHandle(ConnectionHandle parent, JmsMessageProducer producer) {
+        super(parent, producer);
     }
 
     @Override

@@ -23,7 +23,10 @@ import jakarta.jms.Topic;
 import jakarta.jms.TopicPublisher;
 import jakarta.jms.TopicSession;
 import jakarta.jms.TopicSubscriber;
+import jakarta.jms.XAQueueSession;
+import jakarta.jms.XATopicSession;
 import java.io.Serializable;
+import javax.transaction.xa.XAResource;
 import org.apache.qpid.jms.JmsMessageConsumer;
 import org.apache.qpid.jms.JmsMessageProducer;
 import org.apache.qpid.jms.JmsSession;
@@ -33,80 +36,50 @@ import org.jspecify.annotations.Nullable;
  * A session as an application in a container holds it: the client library's, without what Jakarta EE forbids there [JMS 3.1 §12.2,
  * WILDFLY.md 27]. Dead once it is closed or the container has taken its connection back. One thread at a time.
  */
-final class SessionHandle implements QueueSession, TopicSession {
-    private final int acknowledgeMode;
-    private @Nullable RepriseManagedConnection connection;
-    private @Nullable JmsSession session;
-    private Runnable onClose = () -> {};
+final class SessionHandle implements QueueSession, TopicSession, XAQueueSession, XATopicSession {
+    private final ConnectionHandle parent;
+    private final PooledSession pooled;
+    private final XAResource resource;
 
-    SessionHandle(int acknowledgeMode) {
-        this.acknowledgeMode = acknowledgeMode;
-    }
-
-    int acknowledgeMode() {
-        return acknowledgeMode;
-    }
-
-    synchronized void attach(RepriseManagedConnection owner, JmsSession made) {
-        connection = owner;
-        session = made;
-    }
-
-    /** Its session is closed; a transaction of the container keeps what went into it. */
-    void detach() {
-        JmsSession leaving;
-        synchronized (this) {
-            leaving = session;
-            session = null;
-            connection = null;
-        }
-        if (leaving != null) {
-            Quietly.close(leaving::close);
-        }
-    }
-
-    /** Called once when the application closes it. */
-    void whenClosed(Runnable action) {
-        onClose = action;
-    }
-
-    void start() throws JMSException {
-        connection().start();
+    SessionHandle(ConnectionHandle parent, PooledSession pooled) throws JMSException {
+        this.parent = parent;
+        this.pooled = pooled;
+        this.resource = pooled.connection().getXAResource();
     }
 
     @Override
     public void close() throws JMSException {
-        RepriseManagedConnection owner;
-        JmsSession leaving;
-        synchronized (this) {
-            owner = connection;
-            leaving = session;
-            connection = null;
-            session = null;
-        }
-        if (owner == null || leaving == null) {
-            return;
-        }
-        onClose.run();
-        try {
-            leaving.close();
-        } finally {
-            owner.closed(this);
-        }
+        pooled.close();
     }
 
-    synchronized JmsSession session() throws IllegalStateException {
-        if (session == null) {
-            throw new IllegalStateException("the session is closed");
-        }
-        return session;
+    JmsSession session() throws IllegalStateException {
+        return pooled.session();
     }
 
-    private synchronized RepriseManagedConnection connection() throws IllegalStateException {
-        if (connection == null) {
-            throw new IllegalStateException("the session is closed");
-        }
-        return connection;
+    private RepriseManagedConnection connection() throws IllegalStateException {
+        return pooled.connection();
+    }
+
+    /** The container enlists it, so the application need not. */
+    @Override
+    public XAResource getXAResource() {
+        return resource;
+    }
+
+    @Override
+    public SessionHandle getSession() throws JMSException {
+        session();
+        return this;
+    }
+
+    @Override
+    public QueueSession getQueueSession() throws JMSException {
+        return getSession();
+    }
+
+    @Override
+    public TopicSession getTopicSession() throws JMSException {
+        return getSession();
     }
 
     @Override
@@ -122,15 +95,15 @@ final class SessionHandle implements QueueSession, TopicSession {
     @Override
     public void commit() throws JMSException {
         RepriseManagedConnection owner = notInTransaction("commit");
-        session().commit();
-        owner.locallyEnded(this, true);
+        parent.run(session()::commit);
+        owner.locallyEnded(pooled, true);
     }
 
     @Override
     public void rollback() throws JMSException {
         RepriseManagedConnection owner = notInTransaction("rollback");
         session().rollback();
-        owner.locallyEnded(this, false);
+        owner.locallyEnded(pooled, false);
     }
 
     @Override
@@ -169,11 +142,11 @@ final class SessionHandle implements QueueSession, TopicSession {
     }
 
     private MessageProducer producer(MessageProducer made) {
-        return new ProducerHandle((JmsMessageProducer) made);
+        return new ProducerHandle(parent, (JmsMessageProducer) made);
     }
 
     private ConsumerHandle consumer(MessageConsumer made) {
-        return new ConsumerHandle((JmsMessageConsumer) made);
+        return new ConsumerHandle(parent, (JmsMessageConsumer) made);
     }
 
     @Override
@@ -183,12 +156,12 @@ final class SessionHandle implements QueueSession, TopicSession {
 
     @Override
     public QueueSender createSender(@Nullable Queue queue) throws JMSException {
-        return new SenderHandle((JmsMessageProducer) session().createProducer(queue));
+        return new SenderHandle(parent, (JmsMessageProducer) session().createProducer(queue));
     }
 
     @Override
     public TopicPublisher createPublisher(@Nullable Topic topic) throws JMSException {
-        return new PublisherHandle((JmsMessageProducer) session().createProducer(topic));
+        return new PublisherHandle(parent, (JmsMessageProducer) session().createProducer(topic));
     }
 
     @Override
@@ -334,11 +307,11 @@ final class SessionHandle implements QueueSession, TopicSession {
 
     @Override
     public QueueBrowser createBrowser(Queue queue) throws JMSException {
-        return session().createBrowser(queue);
+        return createBrowser(queue, null);
     }
 
     @Override
     public QueueBrowser createBrowser(Queue queue, @Nullable String selector) throws JMSException {
-        return session().createBrowser(queue, selector);
+        return new BrowserHandle(parent, session().createBrowser(queue, selector));
     }
 }

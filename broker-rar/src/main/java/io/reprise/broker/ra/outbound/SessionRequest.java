@@ -4,9 +4,8 @@ import io.reprise.broker.ra.environment.Login;
 import jakarta.resource.spi.ConnectionRequestInfo;
 
 /**
- * The session that an application asks for; without meaning in a JTA transaction.
+ * A request for a pooled connection.
  *
- * @param acknowledgeMode one of {@link jakarta.jms.Session}'s
  * @param login who asks, if the application says it
  */
-record SessionRequest(int acknowledgeMode, Login login) implements ConnectionRequestInfo {}
+record SessionRequest(Login login) implements ConnectionRequestInfo {}

@@ -142,17 +142,4 @@ final class TemporaryDestinationTest extends ClientFixture {
 
         assertThat(receive(session.createConsumer(queue))).isEqualTo("hello");
     }
-
-    @Test
-    void aPooledConnectionStartsWithoutThem() throws JMSException {
-        TemporaryQueue queue = session.createTemporaryQueue();
-        session.close();
-
-        ((RepriseConnection) connection).deleteTemporaryDestinations();
-
-        assertThat(vpn.temporaries()).isEmpty();
-        Session next = session(Session.AUTO_ACKNOWLEDGE);
-        assertThatThrownBy(() -> next.createConsumer(queue)).isInstanceOf(InvalidDestinationException.class);
-        assertThat(next.createTemporaryQueue()).isNotEqualTo(queue);
-    }
 }

@@ -1,0 +1,127 @@
+package io.reprise.broker.ra.outbound;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.ra.environment.AdapterEnvironment;
+import io.reprise.broker.ra.environment.Login;
+import io.reprise.broker.ra.jms.JmsErrors;
+import io.reprise.broker.ra.jms.LeakDetector;
+import io.reprise.broker.ra.jms.RepriseConnectionFactory;
+import jakarta.jms.JMSException;
+import jakarta.resource.ResourceException;
+import jakarta.resource.spi.ConnectionManager;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Opens the connections of one factory, pooled or unmanaged, once the broker has started. Thread-safe. */
+final class ConnectionSource {
+    private final RepriseManagedConnectionFactory factory;
+    private final ConnectionManager manager;
+    private final ConnectionMode mode;
+    private final StartupWait startup;
+    private volatile boolean waitIsOver;
+
+    ConnectionSource(
+            RepriseManagedConnectionFactory factory, ConnectionManager manager, ConnectionMode mode, StartupWait startup) {
+        this.factory = factory;
+        this.manager = manager;
+        this.mode = mode;
+        this.startup = startup;
+    }
+
+    /** One of the methods of an unmanaged factory. */
+    interface Unmanaged<T> {
+        T open(RepriseConnectionFactory factory, String user, String password) throws JMSException;
+    }
+
+    /** Opens a connection or context in whichever of the two ways the factory's mode selects. */
+    <T> T open(
+            @Nullable String user, @Nullable String password, Unmanaged<T> unmanaged, Function<ConnectionHandle, T> pooled)
+            throws JMSException {
+        Login given = user == null || user.isEmpty() ? Login.NONE : new Login(user, password == null ? "" : password);
+        if (!given.equals(Login.NONE)) {
+            await(() -> given.identity(broker()));
+        }
+        if (mode != ConnectionMode.UNMANAGED) {
+            return pooled.apply(new ConnectionHandle(this, given));
+        }
+        awaitStart(given);
+        Login login = given.equals(Login.NONE) ? factory.configuredLogin() : given;
+        RepriseConnectionFactory plain = new RepriseConnectionFactory(
+                this::broker, factory.getVpn(), factory.settings(), environment().shortTasks());
+        return unmanaged.open(plain, login.username(), login.password());
+    }
+
+    /** Takes a connection from the pool, which enlists it in the caller's JTA transaction. */
+    PooledSession allocate(Login login) throws JMSException {
+        awaitStart(login);
+        try {
+            return (PooledSession) manager.allocateConnection(factory, new SessionRequest(login));
+        } catch (ResourceException e) {
+            if (e.getCause() instanceof JMSException cause) {
+                throw cause;
+            }
+            JMSException failure = new JMSException("no connection from the pool: " + e.getMessage());
+            failure.initCause(e);
+            failure.setLinkedException(e);
+            throw failure;
+        }
+    }
+
+    /** Runs {@code release} if the application drops the connection without closing it. */
+    LeakDetector.Watch watch(ConnectionHandle connection, Runnable release) throws JMSException {
+        String description = "A pooled connection to VPN '" + factory.getVpn() + "', opened by thread '"
+                + Thread.currentThread().getName() + "',";
+        try {
+            return LeakDetector.of(broker()).watch(connection, description, release);
+        } catch (BrokerException e) {
+            throw JmsErrors.of(e);
+        }
+    }
+
+    AdapterEnvironment environment() throws JMSException {
+        try {
+            return factory.adapter().environment();
+        } catch (BrokerException e) {
+            throw JmsErrors.of(e);
+        }
+    }
+
+    ConnectionMode mode() {
+        return mode;
+    }
+
+    @Nullable
+    String clientId() {
+        return factory.getClientId().isEmpty() ? null : factory.getClientId();
+    }
+
+    private void awaitStart(Login given) throws JMSException {
+        if (waitIsOver) {
+            return;
+        }
+        try {
+            await(() -> broker().requireStarted(factory.getVpn()));
+        } finally {
+            // Past the deadline each operation reports its own failure, and a VPN that works is usable.
+            waitIsOver = startup.hasExpired();
+        }
+        if (given.equals(Login.NONE)) {
+            // The security domain becomes available independently of the engine.
+            await(() -> factory.configuredLogin().identity(broker()));
+        }
+        waitIsOver = true;
+    }
+
+    private void await(Runnable step) throws JMSException {
+        try {
+            startup.until(step);
+        } catch (BrokerException e) {
+            throw JmsErrors.of(e);
+        }
+    }
+
+    private Broker broker() {
+        return factory.adapter().environment().engine().broker();
+    }
+}

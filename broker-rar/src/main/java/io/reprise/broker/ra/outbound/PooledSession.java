@@ -1,0 +1,98 @@
+package io.reprise.broker.ra.outbound;
+
+import io.reprise.broker.ra.jms.Domain;
+import io.reprise.broker.ra.jms.TemporaryDestinations;
+import jakarta.jms.IllegalStateException;
+import jakarta.jms.JMSException;
+import org.apache.qpid.jms.JmsSession;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connection handle that the container tracks [JCA 2.1 §6.5.1]: one session on a pooled connection. It does not reference the
+ * application's {@link SessionHandle}, so the pool does not keep a dropped connection from being garbage collected. Thread-safe.
+ */
+public final class PooledSession implements AutoCloseable {
+    private @Nullable RepriseManagedConnection connection;
+    private @Nullable Options options;
+    private @Nullable JmsSession session;
+
+    /** What the session is created with; the mode is ignored in a JTA transaction. */
+    record Options(int sessionMode, Domain domain, TemporaryDestinations temporaries) {}
+
+    PooledSession() {}
+
+    /** Creates the session, or returns the connection to the pool if that fails. */
+    void open(Options wanted) throws JMSException {
+        try {
+            synchronized (this) {
+                options = wanted;
+                attach(connection());
+            }
+        } catch (JMSException | RuntimeException e) {
+            Quietly.close(this::close);
+            throw e;
+        }
+    }
+
+    synchronized void attach(RepriseManagedConnection owner) throws JMSException {
+        connection = owner;
+        if (options != null) {
+            session = owner.createSession(options);
+        }
+    }
+
+    /** The container has taken the connection back. A JTA transaction keeps the work done so far. */
+    void detach() {
+        synchronized (this) {
+            connection = null;
+        }
+        Quietly.close(this::close);
+    }
+
+    @Override
+    public void close() throws JMSException {
+        RepriseManagedConnection owner;
+        JmsSession leaving;
+        synchronized (this) {
+            owner = connection;
+            leaving = session;
+            connection = null;
+            session = null;
+        }
+        try {
+            if (leaving != null) {
+                leaving.close();
+            }
+        } finally {
+            if (owner != null) {
+                owner.closed(this);
+            }
+        }
+    }
+
+    /** Closes a session that the application dropped. The pool grew only because of the leak, so its thread ends too. */
+    void closeLeaked() {
+        Quietly.close(() -> {
+            connection().disconnectAtCleanup();
+            close();
+        });
+    }
+
+    synchronized boolean isOpen() {
+        return session != null;
+    }
+
+    synchronized JmsSession session() throws IllegalStateException {
+        if (session == null) {
+            throw new IllegalStateException("the session is closed");
+        }
+        return session;
+    }
+
+    synchronized RepriseManagedConnection connection() throws IllegalStateException {
+        if (connection == null) {
+            throw new IllegalStateException("the session is closed");
+        }
+        return connection;
+    }
+}
