@@ -12,112 +12,114 @@ public final class EngineKeys {
             1,
             600_000,
             30_000,
-            "How long a publish, an acknowledgement or a change waits for its outcome; past that it is withdrawn or unknown.");
+            "Timeout for a publish, acknowledgement or configuration change. After it, the operation is "
+                    + "withdrawn or its outcome is unknown.");
     public static final Key INTAKE_SIZE = new Key(
             "reprise.engine.intakeSize",
             "KiB",
             1_024,
             1_048_576,
             65_536,
-            "How much may wait to be stored, for each VPN; publishers wait beyond it.");
+            "Buffer per VPN for messages waiting to be stored. Publishers block when it is full.");
     public static final Key PROMOTION_SIZE = new Key(
             "reprise.engine.promotionSize",
             "KiB",
             64,
             1_048_576,
             8_192,
-            "How much of direct messages that endpoints or the replay log attract may wait to be stored, for each VPN; beyond it they are"
-                    + " left out, or with promotionPolicy=backpressure their publishers wait.");
+            "Buffer per VPN for direct messages waiting to be stored. When it is full, they are "
+                    + "discarded, or publishers block with promotionPolicy=backpressure.");
     public static final Key CACHE_SIZE = new Key(
             "reprise.engine.cacheSize",
             "MiB",
             0,
             65_536,
             0,
-            "How much of the log is kept in memory for reading, for each VPN; 0 is a tenth of the heap, 16 to 256 MiB.");
+            "Read cache per VPN. 0 uses a tenth of the heap, between 16 and 256 MiB.");
     public static final Key CHECKPOINT_INTERVAL = new Key(
             "reprise.engine.checkpointInterval",
             "ms",
             10,
             60_000,
             200,
-            "How often what changed is written to the checkpoint; a recovery folds what came after it.");
+            "Interval between checkpoints. Recovery applies the log entries after the last one.");
     public static final Key DUTY_INTERVAL = new Key(
             "reprise.engine.dutyInterval",
             "ms",
             100,
             60_000,
             1_000,
-            "How often expiry, reclaiming, compaction and ownership are looked after.");
+            "Interval of the background tasks for expiry, reclaiming space, compaction and ownership checks.");
     public static final Key LEAST_MARK_AGE = new Key(
             "reprise.engine.leastMarkAge",
             "ms",
             0,
             60_000,
             1,
-            "How long a delivery must last to be marked in the log by the next entry; faster ones cost nothing.");
+            "Age at which an unsettled delivery is recorded with the next commit.");
     public static final Key FORCED_MARK_AGE = new Key(
             "reprise.engine.forcedMarkAge",
             "ms",
             1,
             60_000,
             5,
-            "How long a delivery lasts until an entry is written for its mark alone: a crash counts it from then on.");
+            "Age at which an unsettled delivery is recorded with a commit of its own, so that it counts "
+                    + "after a crash.");
     public static final Key REPLAY_LOG_WAIT = new Key(
             "reprise.engine.replayLogWait",
             "ms",
             0,
             60_000,
             1_000,
-            "How long a publish waits for room in the replay log, if trimming can't make it at once; past that it is refused.");
+            "How long a publish waits for room in the replay log before it is rejected.");
     public static final Key SNAPSHOT_FLUSH_INTERVAL = new Key(
             "reprise.engine.snapshotFlushInterval",
             "ms",
             10,
             60_000,
             1_000,
-            "How often retained direct messages are stored as their subjects' snapshots: a crash loses those of this time.");
+            "Interval between writes of retained direct messages. A crash loses those not yet written.");
     public static final Key LIVE_OWNER_WAIT = new Key(
             "reprise.engine.liveOwnerWait",
             "ms",
             0,
             600_000,
             5_000,
-            "How long a start waits for a live owner to go, a just killed one for instance.");
+            "How long a starting broker waits for the previous owner to release a VPN.");
     public static final Key OWNER_SILENCE = new Key(
             "reprise.engine.ownerSilence",
             "s",
             1,
             600,
             10,
-            "After how long without a sign of life an owner no longer counts as live.");
+            "How long an owner may be unresponsive before another broker can take over.");
     public static final Key ANSWER_TIMEOUT = new Key(
             "reprise.engine.answerTimeout",
             "ms",
             1_000,
             600_000,
             15_000,
-            "How long a statement may take before its connection is given up.");
+            "Timeout for a database statement, after which its connection is discarded.");
     public static final Key IDLE_TRANSACTION = new Key(
             "reprise.engine.idleTransaction",
             "s",
             1,
             600,
             5,
-            "How long a transaction may lie idle, its process paused, before the database rolls it back.");
+            "How long a write transaction may be idle before the database rolls it back.");
 
     public static final TextKey DEFINITIONS_FILE = new TextKey(
             "reprise.engine.definitionsFile",
             List.of(),
             "",
-            "A file of definitions (management-api.md) that is applied at each start of a VPN that it names, which is made if it is missing;"
-                    + " empty for none.");
+            "Definitions file (docs/definitions.md) to apply whenever a VPN that it names starts. Missing"
+                    + " VPNs are created. Empty for none.");
     public static final TextKey DEFINITIONS_CONFLICT = new TextKey(
             "reprise.engine.definitionsConflict",
             Arrays.stream(OnConflict.values()).map(OnConflict::word).toList(),
             OnConflict.KEEP.word(),
-            "What happens to an object that exists with other settings than that file gives it: it stays (keep), gets those of the file"
-                    + " (replace), or nothing of the file is applied (fail).");
+            "How to handle an existing object that differs from the definitions file: keep it, replace "
+                    + "it, or fail and apply nothing.");
 
     /** Those that are texts, in the order of the documents. */
     public static final List<TextKey> TEXTS = List.of(DEFINITIONS_FILE, DEFINITIONS_CONFLICT);

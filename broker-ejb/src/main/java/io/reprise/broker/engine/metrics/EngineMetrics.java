@@ -57,7 +57,7 @@ public final class EngineMetrics {
         CounterWithCallback.builder()
                 .name("reprise_messages_rejected_by_reason_total")
                 .help(
-                        "Messages refused to their publishers, by reason: a name of docs/errors.md. Only those that occurred.")
+                        "Rejected sends by error code; see docs/errors.md. A code appears once it has occurred.")
                 .labelNames("vpn", "reason")
                 .callback(callback -> source.forEach((vpn, rejections) ->
                         rejections.forEach((reason, count) -> callback.call(count, vpn, reason.slug()))))
@@ -68,7 +68,7 @@ public final class EngineMetrics {
     public void databaseHistory(LongSupplier length) {
         GaugeWithCallback.builder()
                 .name("reprise_database_history_records")
-                .help("Undo log records that InnoDB has still to purge (its history list length), as last looked at.")
+                .help("InnoDB's history list length at the last check.")
                 .callback(callback -> callback.call(length.getAsLong()))
                 .register(registry);
     }
@@ -91,7 +91,7 @@ public final class EngineMetrics {
     public void alarmsAndEvents(Supplier<? extends Collection<String>> vpns, Alarms alarms, Events events) {
         GaugeWithCallback.builder()
                 .name("reprise_alarms")
-                .help("How many alarms of this name hold; docs/events.md.")
+                .help("Active alarms by name; see docs/events.md.")
                 .labelNames("vpn", "alarm")
                 .callback(callback -> {
                     for (String vpn : vpns.get()) {
@@ -103,7 +103,7 @@ public final class EngineMetrics {
                 .register(registry);
         CounterWithCallback.builder()
                 .name("reprise_events_total")
-                .help("How often the event of this name happened; docs/events.md.")
+                .help("Events by name; see docs/events.md.")
                 .labelNames("vpn", "event")
                 .callback(callback -> {
                     for (String vpn : vpns.get()) {
@@ -148,7 +148,7 @@ public final class EngineMetrics {
     public void clockRefused(Source<Boolean> refused) {
         GaugeWithCallback.builder()
                 .name("reprise_clock_refused")
-                .help("1 while a jump of this machine's clock, which the database's denies, is refused.")
+                .help("1 while the broker ignores a clock jump that the database does not confirm.")
                 .labelNames("vpn")
                 .callback(callback -> refused.forEach((vpn, holds) -> callback.call(holds ? 1 : 0, vpn)))
                 .register(registry);

@@ -16,9 +16,9 @@ final class LiveFigures {
                 "Content of snapshots in memory, bytes.",
                 LiveStatistics::snapshotBytes);
         metrics.gauge(source, "reprise_history_messages", "Messages kept as history.", LiveStatistics::cachedMsgs);
-        metrics.gauge(source, "reprise_history_bytes", "What they count, bytes.", LiveStatistics::cachedBytes);
+        metrics.gauge(source, "reprise_history_bytes", "Size of the history.", LiveStatistics::cachedBytes);
         metrics.counter(
-                source, "reprise_messages_direct_total", "Messages published direct.", LiveStatistics::directMsgs);
+                source, "reprise_messages_direct_total", "Direct messages published.", LiveStatistics::directMsgs);
         metrics.counter(
                 source,
                 "reprise_messages_demoted_total",
@@ -32,12 +32,12 @@ final class LiveFigures {
         metrics.counter(
                 source,
                 "reprise_promotion_discarded_messages_total",
-                "Direct messages that endpoints or the replay log attract, left out for want of room.",
+                "Direct messages not stored for endpoints or the replay log because of insufficient capacity.",
                 LiveStatistics::promotionDiscards);
         metrics.counter(
                 source,
                 "reprise_live_delivered_messages_total",
-                "Messages handed to live subscribers.",
+                "Messages delivered to live subscribers.",
                 LiveStatistics::deliveredMsgs);
         metrics.counter(
                 source,
@@ -47,12 +47,12 @@ final class LiveFigures {
         metrics.counter(
                 source,
                 "reprise_live_intake_discarded_messages_total",
-                "Direct messages lost on their way to all subscribers, as too many waited.",
+                "Direct messages dropped before fan-out because of overload.",
                 LiveStatistics::intakeDiscards);
         metrics.counter(
                 source,
                 "reprise_live_ended_subscribers_total",
-                "Subscriptions ended as they did not keep up with guaranteed messages.",
+                "Subscriptions closed because they could not keep up with guaranteed messages.",
                 LiveStatistics::slowSubscribersEnded);
         metrics.counter(
                 source,
@@ -62,22 +62,22 @@ final class LiveFigures {
         metrics.counter(
                 source,
                 "reprise_history_served_messages_total",
-                "Messages of the history served.",
+                "Messages served from the history.",
                 LiveStatistics::historyHits);
         metrics.counter(
                 source,
                 "reprise_recoveries_complete_total",
-                "Recoveries that gave all that was missed.",
+                "Subscriber recoveries that ended in DATA_SYNC.",
                 LiveStatistics::recoveriesInSync);
         metrics.counter(
                 source,
                 "reprise_recoveries_incomplete_total",
-                "Recoveries that gave snapshots instead.",
+                "Subscriber recoveries that ended in DATA_RESYNC.",
                 LiveStatistics::recoveriesResynced);
         metrics.counter(
                 source,
                 "reprise_history_evicted_messages_total",
-                "Messages that left the history for its bounds, not for their age.",
+                "Messages evicted from the history by a size or count limit.",
                 LiveStatistics::evictedMsgs);
     }
 }

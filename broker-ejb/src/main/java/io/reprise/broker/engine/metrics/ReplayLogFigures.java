@@ -17,7 +17,7 @@ public record ReplayLogFigures(ReplayLogStatus status, long quotaBytes) {
         metrics.gauge(
                 source,
                 "reprise_replay_log_bytes",
-                "What they use of its quota, bytes.",
+                "Quota used by the replay log.",
                 log -> log.status().usageBytes());
         metrics.gauge(
                 source,
@@ -32,7 +32,7 @@ public record ReplayLogFigures(ReplayLogStatus status, long quotaBytes) {
         metrics.counter(
                 source,
                 "reprise_replay_log_trimmed_messages_total",
-                "Messages that left the replay log.",
+                "Messages trimmed from the replay log.",
                 log -> log.status().trimmedMsgs());
         metrics.counter(
                 source,
@@ -42,12 +42,12 @@ public record ReplayLogFigures(ReplayLogStatus status, long quotaBytes) {
         metrics.counter(
                 source,
                 "reprise_replay_log_trimmed_bytes_total",
-                "Bytes that left the replay log.",
+                "Bytes trimmed from the replay log.",
                 log -> log.status().trimmedBytes());
         metrics.counter(
                 source,
                 "reprise_replay_log_over_quota_messages_total",
-                "Messages refused to their publishers as the replay log had no room.",
+                "Messages rejected because the replay log was full.",
                 log -> log.status().overQuotaMsgs());
     }
 }

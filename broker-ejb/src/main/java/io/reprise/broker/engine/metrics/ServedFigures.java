@@ -20,22 +20,22 @@ final class ServedFigures {
         metrics.counter(
                 source,
                 "reprise_messages_rejected_total",
-                "Messages refused to their publishers.",
+                "Rejected sends.",
                 VpnStatistics::rejectedMsgs);
         metrics.counter(
                 source,
                 "reprise_messages_duplicate_total",
-                "Messages sent again, acknowledged and dropped.",
+                "Duplicate messages confirmed and dropped.",
                 VpnStatistics::duplicateMsgs);
         metrics.counter(
                 source,
                 "reprise_messages_unrouted_total",
-                "Messages accepted that no endpoint attracts.",
+                "Accepted messages that matched no endpoint.",
                 VpnStatistics::unroutedMsgs);
         metrics.counter(
                 source,
                 "reprise_messages_lost_total",
-                "Non-persistent messages admitted whose log entry was then not stored, or perhaps not.",
+                "Accepted non-persistent messages whose commit failed or had an unknown outcome.",
                 VpnStatistics::lostMsgs);
         metrics.counter(source, "reprise_commits_total", "Log entries written.", VpnStatistics::commits);
         metrics.gauge(
@@ -44,11 +44,11 @@ final class ServedFigures {
                 "References to messages on all endpoints.",
                 VpnStatistics::spooledMsgCount);
         metrics.gauge(
-                source, "reprise_spooled_bytes", "What they use of their quotas, bytes.", VpnStatistics::spooledBytes);
+                source, "reprise_spooled_bytes", "Quota used by messages on all endpoints.", VpnStatistics::spooledBytes);
         metrics.gauge(
                 source,
                 "reprise_spool_quota_bytes",
-                "The VPN's quota for them, bytes; 0 is unlimited.",
+                "The VPN's spool quota; 0 means no limit.",
                 VpnStatistics::maxSpooledBytes);
     }
 
@@ -62,12 +62,12 @@ final class ServedFigures {
         metrics.gauge(
                 source,
                 "reprise_checkpoint_lag_entries",
-                "Log entries a recovery would fold.",
+                "Log entries that recovery would have to apply.",
                 VpnStatistics::checkpointLagEntries);
         metrics.gauge(
                 source,
                 "reprise_committer_busy_seconds",
-                "For how long the committer has been at one log entry; 0 while it rests.",
+                "Time spent on the current log entry; 0 when idle.",
                 statistics -> statistics.committerBusyMillis() / MILLIS);
         metrics.gauge(
                 source,
@@ -86,7 +86,7 @@ final class ServedFigures {
         metrics.counter(
                 source,
                 "reprise_replays_completed_total",
-                "Replays all of whose messages were acknowledged.",
+                "Replays completed.",
                 VpnStatistics::completedReplays);
         metrics.counter(
                 source,
@@ -96,12 +96,12 @@ final class ServedFigures {
         metrics.counter(
                 source,
                 "reprise_messages_replayed_total",
-                "Messages put on endpoints once more.",
+                "Messages added to endpoints by replays.",
                 VpnStatistics::replayedMsgs);
         metrics.counter(
                 source,
                 "reprise_acknowledgements_void_total",
-                "Acknowledgements without effect, as a replay had taken their messages off the endpoint.",
+                "Acknowledgements ignored because a replay had removed their messages.",
                 VpnStatistics::voidAcks);
     }
 
@@ -109,7 +109,7 @@ final class ServedFigures {
         metrics.gauge(
                 source,
                 "reprise_buffered_messages",
-                "Messages sent ahead to sessions and not presented.",
+                "Prefetched messages.",
                 VpnStatistics::bufferedMsgCount);
         metrics.gauge(
                 source,
@@ -122,41 +122,41 @@ final class ServedFigures {
                 "Messages acknowledged in prepared branches.",
                 VpnStatistics::inDoubtMsgCount);
         metrics.gauge(
-                source, "reprise_delayed_messages", "Messages waiting for their time.", VpnStatistics::delayedMsgCount);
+                source, "reprise_delayed_messages", "Messages waiting for a delivery or redelivery delay.", VpnStatistics::delayedMsgCount);
         metrics.gauge(
                 source,
                 "reprise_held_messages",
-                "Messages damaged, or dead with nowhere to go.",
+                "Messages that are corrupt or cannot be dead-lettered.",
                 VpnStatistics::heldMsgCount);
         metrics.counter(
                 source,
                 "reprise_messages_redelivered_total",
-                "Messages presented again.",
+                "Messages redelivered.",
                 VpnStatistics::redeliveredMsgs);
         metrics.counter(
                 source,
                 "reprise_messages_expired_total",
-                "Messages that died by their time to live.",
+                "Messages that expired.",
                 VpnStatistics::expiredMsgs);
         metrics.counter(
                 source,
                 "reprise_messages_redelivery_exceeded_total",
-                "Messages that died as they were delivered as often as they may be.",
+                "Messages that reached their delivery limit.",
                 VpnStatistics::maxRedeliveryExceededMsgs);
         metrics.counter(
                 source,
                 "reprise_messages_consumer_rejected_total",
-                "Messages that died as their consumers rejected them.",
+                "Messages rejected by consumers.",
                 VpnStatistics::consumerRejectedMsgs);
         metrics.counter(
                 source,
                 "reprise_messages_overflowed_total",
-                "Messages that died as the oldest where there was no room.",
+                "Messages evicted from full endpoints.",
                 VpnStatistics::overflowedMsgs);
         metrics.counter(
                 source,
                 "reprise_messages_retried_total",
-                "Dead messages sent back to where they died.",
+                "Dead messages returned to their source endpoints.",
                 VpnStatistics::retriedMsgs);
     }
 }

@@ -22,27 +22,27 @@ final class VpnHistograms {
     private final Histogram deliverySeconds;
 
     VpnHistograms(PrometheusRegistry registry) {
-        commitSeconds = seconds("reprise_commit_duration_seconds", "How long the database took to write one log entry.")
+        commitSeconds = seconds("reprise_commit_duration_seconds", "Time to write one log entry to the database.")
                 .classicUpperBounds(.0002, .0005, .001, .002, .005, .01, .02, .05, .1, .2, .5, 1, 5)
                 .register(registry);
-        commitOperations = of("reprise_commit_operations", "How many operations one log entry held.")
+        commitOperations = of("reprise_commit_operations", "Operations per log entry.")
                 .classicUpperBounds(1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 10000)
                 .register(registry);
-        commitMessages = of("reprise_commit_messages", "How many messages one log entry held.")
+        commitMessages = of("reprise_commit_messages", "Messages per log entry.")
                 .classicUpperBounds(0, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000)
                 .register(registry);
-        commitBytes = of("reprise_commit_size_bytes", "How large one log entry was.")
+        commitBytes = of("reprise_commit_size_bytes", "Size of a log entry.")
                 .unit(Unit.BYTES)
                 .classicUpperBounds(256, 1024, 4096, 16384, 65536, 262144, 1048576)
                 .register(registry);
         publishSeconds = seconds(
                         "reprise_publish_duration_seconds",
-                        "How long publishers of guaranteed messages waited until they were stored, or admitted where that is enough; one for each unit.")
+                        "Time that a guaranteed send or transaction waited for confirmation.")
                 .classicUpperBounds(.0005, .001, .002, .005, .01, .02, .05, .1, .2, .5, 1, 2, 5, 10, 30)
                 .register(registry);
         deliverySeconds = seconds(
                         "reprise_delivery_latency_seconds",
-                        "How long after messages were taken in they were first presented to a consumer, whatever they waited for; copies of a replay apart.")
+                        "Time from arrival to first delivery, including any delay. Excludes replayed messages.")
                 .classicUpperBounds(.001, .002, .005, .01, .02, .05, .1, .2, .5, 1, 5, 10, 60, 600, 3600)
                 .register(registry);
     }

@@ -141,9 +141,10 @@ class ConfigurationTest {
         CheckedInDocument.named("configuration.md").mustBe("""
                         # Settings of the engine
 
-                        Produced from `EngineKeys`; do not edit. They are system properties of the server (`-D` on its command line, or
-                        `/system-property=…:add` in its configuration), whole numbers where a unit is shown, and are read once when the broker starts. A
-                        value out of range, or a name that is none, fails the deployment with all problems in one message.
+                        Generated from `EngineKeys`; do not edit. Set these as system properties, with `-D` or
+                        `/system-property=…:add`. Numeric values are integers in the unit shown. They are read at
+                        start-up. An unknown name or invalid value fails the deployment, and all problems are reported
+                        together.
 
                         """ + table);
     }

@@ -70,8 +70,10 @@ class MetricsDocumentTest {
         CheckedInDocument.named("metrics.md").mustBe("""
                         # Metrics of the engine
 
-                        Produced from what the engine registers; do not edit. Prometheus text at `/reprise/metrics`, in base units, each with the
-                        label `vpn` but for the database's, alarms, events and refusals with their name, never with topics or queues.
+                        Generated from the engine's registry; do not edit. `/reprise/metrics` serves these in Prometheus
+                        text format, in base units. All except the database metrics have the label `vpn`. Alarms, events
+                        and rejections are also labelled by name. There are no topic or queue labels. See also
+                        [Monitoring](monitoring.md).
 
                         """ + table);
     }

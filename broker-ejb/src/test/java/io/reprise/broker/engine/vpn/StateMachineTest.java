@@ -42,11 +42,12 @@ class StateMachineTest {
                 .mustBe("""
                         # State machines
 
-                        Produced from the tables in the code; do not edit.
+                        Generated from the transition tables in the code; do not edit.
 
                         ## An operation on its way to the log: `OperationState`
 
-                        Put in by its caller, taken and settled by the committer. A timeout may withdraw it from `QUEUED` only [LOG.md L5].
+                        The caller queues an operation, and the committer takes and settles it. A timeout can withdraw
+                        it only while it is `QUEUED` ([L5](design/LOG.md)).
 
                         """
                         + diagram(OperationState.values(), OperationState::next)
@@ -54,8 +55,8 @@ class StateMachineTest {
 
                         ## A message on an endpoint: `DeliveryFact`
 
-                        What is true of it and the consumer it is with. Only what was `PRESENTED` can have `FAILED`, and only that counts [spec 4.3].
-                        `EndpointDispatch` holds each message to this table where assertions are enabled, as in all tests.
+                        Only a `PRESENTED` message can become `FAILED` and [use up an attempt](redelivery.md).
+                        `EndpointDispatch` checks these transitions when assertions are enabled, as they are in tests.
 
                         """
                         + diagram(DeliveryFact.values(), DeliveryFact::next)
@@ -63,8 +64,9 @@ class StateMachineTest {
 
                         ## A delivery: `EngineDelivery.Settlement`
 
-                        From the moment a message is presented to a session. Who makes the move out of `PRESENTED` first settles it. A release while
-                        a unit with it is open waits for that unit: void if it is stored, counted if it is rejected.
+                        The first transition out of `PRESENTED` decides the settlement. A release during a pending
+                        commit waits for it: the release is ignored if the commit succeeds, and counted if it is
+                        rejected.
 
                         """
                         + diagram(Settlement.values(), Settlement::next)
@@ -72,8 +74,9 @@ class StateMachineTest {
 
                         ## The replay of an endpoint: `ReplayState`
 
-                        Each move is one effect in the log, so that a restart goes on where it stood. While it holds live messages back (`INITIALIZING`,
-                        `ACTIVE`) nothing new is offered; the join, to `PENDING_COMPLETE`, offers what was held back behind the copies [spec 2.4, LOG.md L21].
+                        Each transition is stored in the log, so a [replay](replay.md) resumes after a restart. Live
+                        messages are held back during `INITIALIZING` and `ACTIVE`, and follow the replayed ones from
+                        `PENDING_COMPLETE` on.
 
                         """
                         + diagram(ReplayState.values(), ReplayState::next)
@@ -81,8 +84,8 @@ class StateMachineTest {
 
                         ## A VPN on this server: `VpnStatus`
 
-                        `RECOVERING`: it stepped down by itself, as what is in memory and what is on disk may differ. `FENCED`: another broker owns it,
-                        and this one stands by until that one is gone.
+                        `RECOVERING` means that the VPN is reloading because its memory may differ from the database.
+                        `FENCED` means that another broker owns it and this one stands by.
 
                         """
                         + diagram(VpnStatus.values(), VpnStatus::next)
@@ -90,9 +93,9 @@ class StateMachineTest {
 
                         ## An activation of a message-driven bean: `ActivationState`
 
-                        `PAUSED`: after too many failed deliveries in a row, or by an administrator, whose pause replaces that after failures. It is
-                        not bound meanwhile; `GIVEN_UP`: it has looked for its endpoint `setupAttempts` times, or the replay that it wants was refused. A resume
-                        leads out of both.
+                        An activation is `PAUSED`, and unbound, after consecutive failures or by an administrator. An
+                        administrator's pause takes precedence. It has `GIVEN_UP` when it stops retrying, for example
+                        after `setupAttempts` or a rejected replay. The `resume` action ends both states.
 
                         """
                         + diagram(ActivationState.values(), ActivationState::next));

@@ -11,13 +11,13 @@ public final class AclProfileAttributes {
 
     public static final Attribute<DefaultAction> CONNECT = action(
             "clientConnectDefaultAction",
-            "Whether clients may connect, but from the addresses of clientConnectExceptions, for which the opposite holds.");
+            "Whether clients may connect. The opposite applies to clientConnectExceptions.");
     public static final Attribute<DefaultAction> PUBLISH = action(
             "publishTopicDefaultAction",
-            "Whether they may publish to topics, but those of publishTopicExceptions, for which the opposite holds.");
+            "Whether clients may publish. The opposite applies to publishTopicExceptions.");
     public static final Attribute<DefaultAction> SUBSCRIBE = action(
             "subscribeTopicDefaultAction",
-            "Whether they may subscribe to topics, but those of subscribeTopicExceptions, for which the opposite holds.");
+            "Whether clients may subscribe. The opposite applies to subscribeTopicExceptions.");
 
     private AclProfileAttributes() {}
 

@@ -14,15 +14,15 @@ public final class ClientUsernameAttributes {
             new AttributeType.Text(32),
             "",
             ClientIdentity.DEFAULT_USERNAME,
-            "The ACL profile that says what it may publish and subscribe.");
+            "The ACL profile that applies to the user.");
     public static final Attribute<Boolean> ENABLED =
-            ALL.declare("enabled", new AttributeType.Flag(), "", false, "Whether it may do anything at all.");
+            ALL.declare("enabled", new AttributeType.Flag(), "", false, "Whether the user may use the VPN.");
     public static final Attribute<Boolean> PERMISSION_OVERRIDE = ALL.declare(
             "guaranteedEndpointPermissionOverrideEnabled",
             new AttributeType.Flag(),
             "",
             false,
-            "Whether it may use every endpoint as its owner may, whatever the endpoint's permission.");
+            "Whether the user has owner rights on every endpoint.");
 
     private ClientUsernameAttributes() {}
 }

@@ -24,31 +24,31 @@ public final class EndpointAttributes {
             "accessType",
             AccessType.class,
             AccessType.EXCLUSIVE,
-            "One active consumer while others stand by, or all of them in turn."));
+            "Whether one consumer is active while the others stand by, or all consumers share the messages."));
     public static final EndpointAttribute<Permission> PERMISSION = declare(
-            choice("permission", Permission.class, Permission.NO_ACCESS, "What others than the owner may do with it."));
+            choice("permission", Permission.class, Permission.NO_ACCESS, "Access level of clients other than the owner."));
     public static final EndpointAttribute<String> OWNER = declare(Declaration.of(
             "owner",
             new AttributeType.Text(ClientIdentity.LONGEST_USERNAME),
             "",
             "",
-            "Client username that may do everything with it."));
+            "Client username with full access."));
     public static final EndpointAttribute<Boolean> INGRESS_ENABLED =
-            declare(flag("ingressEnabled", "Whether it takes messages."));
+            declare(flag("ingressEnabled", "Whether the endpoint accepts messages."));
     public static final EndpointAttribute<Boolean> EGRESS_ENABLED =
-            declare(flag("egressEnabled", "Whether it gives out messages."));
+            declare(flag("egressEnabled", "Whether the endpoint delivers messages."));
     public static final EndpointAttribute<Long> MAX_SPOOL_USAGE = declare(whole(
                     "maxMsgSpoolUsage",
                     "MB",
                     0,
                     6_000_000,
                     5000,
-                    "Room for messages, in 10^6 bytes of body, properties and topic; 0 keeps the newest message only.")
+                    "Quota for bodies, properties and topics, in 10^6 bytes. 0 keeps only the newest message.")
             .onTopicEndpoints(new OnKind<>("maxSpoolUsage", new AttributeType.Whole(0, 6_000_000), 5000L)));
     public static final EndpointAttribute<Long> MAX_MSG_SIZE =
-            declare(whole("maxMsgSize", "bytes", 0, 30_000_000, 10_000_000, "The largest message it takes."));
+            declare(whole("maxMsgSize", "bytes", 0, 30_000_000, 10_000_000, "Maximum message size."));
     public static final EndpointAttribute<Long> MAX_BIND_COUNT =
-            declare(whole("maxBindCount", "", 0, 10_000, 1000, "How many consumers may be bound at a time.")
+            declare(whole("maxBindCount", "", 0, 10_000, 1000, "Maximum number of bound consumers.")
                     .onTopicEndpoints(new OnKind<>("maxBindCount", new AttributeType.Whole(0, 10_000), 1L)));
     public static final EndpointAttribute<Long> MAX_DELIVERED_UNACKED_MSGS_PER_FLOW = declare(whole(
             "maxDeliveredUnackedMsgsPerFlow",
@@ -56,35 +56,35 @@ public final class EndpointAttributes {
             1,
             1_000_000,
             10_000,
-            "How many messages one consumer may have presented and not acknowledged."));
+            "Maximum number of unacknowledged messages per consumer."));
     public static final EndpointAttribute<Prefetch> PREFETCH = declare(Declaration.of(
             "prefetch",
             new PrefetchCount(1_000_000),
             "messages",
             Prefetch.INHERIT,
-            "How many messages are sent ahead to a session and not yet presented; 0 inherits, finally 5 for queues"
-                    + " and 64 for topic endpoints; none fetches on demand."));
+            "Messages prefetched per session. 0 uses the default of 5 for queues and 64 for topic "
+                    + "endpoints; none disables prefetch."));
     public static final EndpointAttribute<Long> MAX_REDELIVERY = declare(whole(
             "maxRedelivery",
             "deliveries",
             0,
             256,
             0,
-            "Total deliveries of a message before it is removed; 0 is no limit. redeliveryEnabled and"
-                    + " maxRedeliveryCount are views of it."));
+            "Maximum total deliveries before a message is dead-lettered; 0 means no limit. "
+                    + "redeliveryEnabled and maxRedeliveryCount are views of it."));
     public static final EndpointAttribute<Boolean> REDELIVERY_DELAY_ENABLED =
-            declare(flag("redeliveryDelayEnabled", "Whether a failed message waits before it comes again."));
+            declare(flag("redeliveryDelayEnabled", "Whether redelivery of a failed message is delayed."));
     public static final EndpointAttribute<Long> REDELIVERY_DELAY_INITIAL_INTERVAL = declare(
-            whole("redeliveryDelayInitialInterval", "ms", 1, 3_600_000, 1000, "The wait after the first failure."));
+            whole("redeliveryDelayInitialInterval", "ms", 1, 3_600_000, 1000, "Delay after the first failure."));
     public static final EndpointAttribute<Long> REDELIVERY_DELAY_MAX_INTERVAL =
-            declare(whole("redeliveryDelayMaxInterval", "ms", 1, 10_800_000, 64_000, "The longest wait."));
+            declare(whole("redeliveryDelayMaxInterval", "ms", 1, 10_800_000, 64_000, "Maximum redelivery delay."));
     public static final EndpointAttribute<Long> REDELIVERY_DELAY_MULTIPLIER = declare(whole(
             "redeliveryDelayMultiplier",
             "× 0.01",
             100,
             500,
             200,
-            "By how much each wait is longer than the one before."));
+            "Growth of the delay after each failure; 200 doubles it."));
     public static final EndpointAttribute<Long> DELIVERY_DELAY = declare(whole(
             "deliveryDelay", "s", 0, UNSIGNED_INT_MAX, 0, "How long a message waits before it is first delivered."));
     public static final EndpointAttribute<Long> MAX_TTL = declare(whole(
@@ -93,31 +93,32 @@ public final class EndpointAttributes {
             0,
             UNSIGNED_INT_MAX,
             0,
-            "The longest time to live of a message from its arrival; 0 is none."));
+            "Maximum time to live, measured from arrival; 0 means no limit."));
     public static final EndpointAttribute<Boolean> RESPECT_TTL_ENABLED =
-            declare(flag("respectTtlEnabled", "Whether times to live count here, the sender's and maxTtl."));
+            declare(flag("respectTtlEnabled", "Whether messages expire according to the sender's time to live and maxTtl."));
     public static final EndpointAttribute<String> DEAD_MSG_QUEUE = declare(Declaration.of(
             "deadMsgQueue",
             new QueueNameOrNone(),
             "",
             EndpointName.DEAD_MESSAGE_QUEUE.text(),
-            "Where removed messages go; empty deletes them."));
+            "Queue that receives dead messages. If empty, they are deleted."));
     public static final EndpointAttribute<Boolean> RESPECT_DMQ_ELIGIBLE_ENABLED = declare(flag(
             "respectDmqEligibleEnabled",
-            "Whether only messages marked eligible go to the dead message queue; else every removed one does."));
+            "Whether messages marked as ineligible are deleted instead of dead-lettered."));
     public static final EndpointAttribute<RejectToSender> REJECT_MSG_TO_SENDER = declare(choice(
                     "rejectMsgToSenderOnDiscardBehavior",
                     RejectToSender.class,
                     RejectToSender.WHEN_ENABLED,
-                    "Whether a message it refuses is refused to its publisher, or skipped here only.")
+                    "When a send fails because this endpoint cannot accept the message. Otherwise the "
+                            + "endpoint is skipped.")
             .onTopicEndpoints(new OnKind<>(
                     "rejectMsgToSenderOnDiscardBehavior",
                     words(RejectToSender.class, EndpointKind.TOPIC_ENDPOINT),
                     RejectToSender.NEVER)));
     public static final EndpointAttribute<Boolean> REJECT_LOW_PRIORITY_MSG_ENABLED = declare(flag(
-            "rejectLowPriorityMsgEnabled", "Whether low-priority messages are refused above a number of messages."));
+            "rejectLowPriorityMsgEnabled", "Whether messages with a priority below 4 are rejected once rejectLowPriorityMsgLimit is reached."));
     public static final EndpointAttribute<Long> REJECT_LOW_PRIORITY_MSG_LIMIT =
-            declare(whole("rejectLowPriorityMsgLimit", "messages", 0, UNSIGNED_INT_MAX, 0, "That number."));
+            declare(whole("rejectLowPriorityMsgLimit", "messages", 0, UNSIGNED_INT_MAX, 0, "Backlog size at which low-priority messages are rejected."));
     public static final EndpointAttribute<Boolean> RESPECT_MSG_PRIORITY_ENABLED =
             declare(flag("respectMsgPriorityEnabled", "Whether messages of higher priority are delivered first."));
     public static final EndpointAttribute<OverflowPolicy> OVERFLOW_POLICY = declare(
@@ -125,16 +126,16 @@ public final class EndpointAttributes {
                     "overflowPolicy",
                     OverflowPolicy.class,
                     OverflowPolicy.REJECT,
-                    "What happens when there is no room: the new message is refused, or the oldest go to the dead message queue."));
+                    "Whether a full endpoint rejects new messages or dead-letters its oldest."));
     public static final EndpointAttribute<Long> PARTITION_COUNT = declare(whole(
                     "partitionCount",
                     "",
                     0,
                     1000,
                     0,
-                    "Partitions, by the hash of the partition key (JMSXGroupID): of each key one message after the other, by one"
-                            + " consumer at a time. 0 is none. Needs accessType non-exclusive, and changes only while the"
-                            + " queue is empty.")
+                    "Number of partitions; 0 disables partitioning. Messages with the same JMSXGroupID "
+                            + "are delivered in order, to one session at a time. Requires accessType non-exclusive,"
+                            + " and can change only while the queue is empty.")
             .onQueuesOnly());
 
     public static final EndpointAttribute<String> SELECTOR = declare(Declaration.of(
@@ -142,7 +143,8 @@ public final class EndpointAttributes {
                     new AttributeType.Text(4_000),
                     "",
                     "",
-                    "Which messages it keeps, decided when they are published; empty for all. A selector of Jakarta Messaging.")
+                    "Jakarta Messaging selector applied when messages are published. If empty, all "
+                            + "messages are kept.")
             .onTopicEndpointsOnly());
 
     /** All of them, in the order of the management API's documents. */

@@ -30,14 +30,14 @@ public enum ErrorCode {
             SempStatus.INVALID_PARAMETER,
             400,
             Retry.NO,
-            "A topic or a filter breaks the rules for topics: 1–250 bytes of UTF-8, at most 128 levels, no NUL."),
+            "The topic or filter is invalid. It must have 1–250 bytes of UTF-8, at most 128 levels and no NUL."),
     INVALID_SELECTOR(
             "invalid-selector",
             REQUEST,
             SempStatus.INVALID_PARAMETER,
             400,
             Retry.NO,
-            "A message selector is not one of Jakarta Messaging's; the text says where and why."),
+            "The message selector is invalid."),
     NOT_FOUND("not-found", REQUEST, SempStatus.NOT_FOUND, 404, Retry.NO, "The named object does not exist."),
     ALREADY_EXISTS(
             "already-exists", REQUEST, SempStatus.ALREADY_EXISTS, 409, Retry.NO, "An object of that name exists."),
@@ -47,7 +47,7 @@ public enum ErrorCode {
             SempStatus.NOT_SUPPORTED,
             400,
             Retry.NO,
-            "The feature or value is known, but this version does not offer it."),
+            "This version does not support the feature or value."),
     NOT_ALLOWED(
             "not-allowed",
             REQUEST,
@@ -61,9 +61,9 @@ public enum ErrorCode {
             SempStatus.NOT_ALLOWED,
             412,
             Retry.NO,
-            "The object was changed since it was read, or is not what the call's conditions ask for (If-Match, If-None-Match)."),
-    PARSE_ERROR("parse-error", REQUEST, SempStatus.PARSE_ERROR, 400, Retry.NO, "The request's text cannot be read."),
-    UNAUTHORIZED("unauthorized", REQUEST, SempStatus.UNAUTHORIZED, 401, Retry.NO, "Nobody is authenticated."),
+            "The object has changed since it was read, or an If-Match or If-None-Match condition failed."),
+    PARSE_ERROR("parse-error", REQUEST, SempStatus.PARSE_ERROR, 400, Retry.NO, "The request cannot be parsed."),
+    UNAUTHORIZED("unauthorized", REQUEST, SempStatus.UNAUTHORIZED, 401, Retry.NO, "Authentication is required."),
     ACCESS_DENIED(
             "access-denied",
             REQUEST,
@@ -77,28 +77,28 @@ public enum ErrorCode {
             SempStatus.NOT_ALLOWED,
             409,
             Retry.NO,
-            "The VPN holds as many subscriptions as it may."),
+            "The VPN has reached its subscription limit."),
     TOO_MANY_CONNECTIONS(
             "too-many-connections",
             REQUEST,
             SempStatus.NOT_ALLOWED,
             503,
             Retry.YES,
-            "The server holds as many connections for live streams as it may (reprise.web.maxConnections)."),
+            "The server has reached its limit of live streams (reprise.web.maxConnections)."),
     DIRECT_IN_TRANSACTION(
             "direct-in-transaction",
             REQUEST,
             SempStatus.NOT_ALLOWED,
             400,
             Retry.NO,
-            "A transaction takes guaranteed messages only."),
+            "A direct message cannot be sent in a transaction."),
     INTERNAL_ERROR(
             "internal-error",
             REQUEST,
             SempStatus.NOT_ALLOWED,
             500,
             Retry.NO,
-            "A fault of the broker; its log has the cause."),
+            "An internal error occurred. See the server log."),
 
     NO_SUCH_QUEUE(
             "no-such-queue",
@@ -113,21 +113,21 @@ public enum ErrorCode {
             SempStatus.NOT_ALLOWED,
             409,
             Retry.NO,
-            "An endpoint that the message matches takes no messages (ingressEnabled=false)."),
+            "A matching endpoint has ingressEnabled=false."),
     MESSAGE_TOO_BIG(
             "message-too-big",
             NACK,
             SempStatus.NOT_ALLOWED,
             413,
             Retry.NO,
-            "The message is larger than maxMsgSize of an endpoint it matches, or than what the database takes."),
+            "The message exceeds a matching endpoint's maxMsgSize or the storage limit."),
     QUEUE_QUOTA_EXCEEDED(
             "queue-quota-exceeded",
             NACK,
             SempStatus.NOT_ALLOWED,
             503,
             Retry.YES,
-            "An endpoint that the message matches is full."),
+            "A matching endpoint is full."),
     VPN_QUOTA_EXCEEDED("vpn-quota-exceeded", NACK, SempStatus.NOT_ALLOWED, 503, Retry.YES, "The VPN's spool is full."),
     LOW_PRIORITY_REJECTED(
             "low-priority-rejected",
@@ -135,7 +135,7 @@ public enum ErrorCode {
             SempStatus.NOT_ALLOWED,
             503,
             Retry.YES,
-            "An endpoint that the message matches holds so many messages that it takes no low-priority ones."),
+            "A matching endpoint has reached its rejectLowPriorityMsgLimit."),
     NO_SUBSCRIPTION_MATCH(
             "no-subscription-match",
             NACK,
@@ -149,21 +149,22 @@ public enum ErrorCode {
             SempStatus.NOT_ALLOWED,
             409,
             Retry.NO,
-            "The publisher sequence lies more than 1,024 below the highest accepted one: whether it was seen is no longer known."),
+            "The publisher sequence is more than 1,024 below the highest accepted one, so it cannot be "
+                    + "checked for duplicates."),
     REPLAY_LOG_QUOTA_EXCEEDED(
             "replay-log-quota-exceeded",
             NACK,
             SempStatus.NOT_ALLOWED,
             503,
             Retry.YES,
-            "The replay log had no room for the message within replayLogWait, or never will have (discardReplayLogOverQuota)."),
+            "The message exceeds the replay log's quota, or no room became available within replayLogWait."),
     NOT_STORED(
             "not-stored",
             NACK,
             SempStatus.NOT_ALLOWED,
             503,
             Retry.YES,
-            "The database refused the log entry for a definite reason."),
+            "The database rejected the write."),
     VPN_STARTING("vpn-starting", NACK, SempStatus.NOT_ALLOWED, 503, Retry.YES, "The VPN is still recovering."),
     VPN_DOWN(
             "vpn-down",
@@ -171,14 +172,14 @@ public enum ErrorCode {
             SempStatus.NOT_ALLOWED,
             503,
             Retry.YES,
-            "The VPN is not served here: stopped, stopping, stepped down, or disabled."),
+            "The VPN is stopped, stopping, disabled or not owned by this server."),
     BACK_PRESSURE(
             "back-pressure",
             NACK,
             SempStatus.NOT_ALLOWED,
             503,
             Retry.YES,
-            "More is being published than can be stored; the message did not get its turn in time."),
+            "The broker is overloaded and could not accept the message in time."),
 
     OUTCOME_UNKNOWN(
             "outcome-unknown",
@@ -186,7 +187,8 @@ public enum ErrorCode {
             SempStatus.NOT_ALLOWED,
             504,
             Retry.NO,
-            "The publish timeout passed or the database was lost at the wrong moment. To be sent again with its publisher sequence, which makes the repetition harmless."),
+            "The operation timed out or lost its database connection, and may have been stored. Resend "
+                    + "messages with the same publisher sequence."),
 
     MAX_BIND_COUNT_REACHED(
             "max-bind-count-reached",
@@ -194,35 +196,36 @@ public enum ErrorCode {
             SempStatus.NOT_ALLOWED,
             503,
             Retry.YES,
-            "The endpoint has as many consumers as it may (maxBindCount)."),
+            "The endpoint has reached its consumer limit (maxBindCount)."),
     EGRESS_DISABLED(
             "egress-disabled",
             BIND,
             SempStatus.NOT_ALLOWED,
             409,
             Retry.NO,
-            "The endpoint gives out no messages (egressEnabled=false)."),
+            "The endpoint has egressEnabled=false."),
     ENDPOINT_DELETED(
             "endpoint-deleted",
             BIND,
             SempStatus.NOT_FOUND,
             410,
             Retry.NO,
-            "The endpoint was deleted under its consumer."),
+            "The consumer's endpoint was deleted."),
     CONSUMER_ENDED(
             "consumer-ended",
             BIND,
             SempStatus.NOT_ALLOWED,
             410,
             Retry.NO,
-            "The broker has ended the consumer, and the text says why; it may still settle what it has, and another may be made."),
+            "The broker closed the consumer. Settle its remaining messages and create a new one."),
     TOO_MANY_CONSUMERS(
             "too-many-consumers",
             BIND,
             SempStatus.NOT_ALLOWED,
             503,
             Retry.YES,
-            "The server, or the user on this VPN, has as many consumers over HTTP as it may (reprise.web.maxConsumers, reprise.web.maxConsumersPerUser)."),
+            "The limit of HTTP consumers has been reached (reprise.web.maxConsumers or "
+                    + "reprise.web.maxConsumersPerUser)."),
 
     XA_UNKNOWN_BRANCH(
             "xa-unknown-branch",
@@ -230,14 +233,14 @@ public enum ErrorCode {
             SempStatus.NOT_FOUND,
             404,
             Retry.NO,
-            "No transaction branch of that identifier is known."),
+            "No transaction branch has this XID."),
     XA_DUPLICATE_BRANCH(
             "xa-duplicate-branch",
             ErrorKind.XA,
             SempStatus.ALREADY_EXISTS,
             409,
             Retry.NO,
-            "A transaction branch of that identifier exists."),
+            "A transaction branch with this XID already exists."),
     XA_PROTOCOL(
             "xa-protocol",
             ErrorKind.XA,
@@ -252,14 +255,14 @@ public enum ErrorCode {
             SempStatus.NOT_ALLOWED,
             409,
             Retry.NO,
-            "The VPN has no replay log, or its log gives out no messages (egressEnabled=false)."),
+            "The VPN has no replay log, or the log has egressEnabled=false."),
     REPLAY_START_TIME_NOT_AVAILABLE(
             "replay-start-time-not-available",
             REPLAY,
             SempStatus.NOT_ALLOWED,
             409,
             Retry.NO,
-            "The start lies before the log was created, or in the future."),
+            "The start time is in the future or before the replay log was created."),
     REPLAY_START_MESSAGE_UNAVAILABLE(
             "replay-start-message-unavailable",
             REPLAY,
@@ -282,23 +285,23 @@ public enum ErrorCode {
             Retry.NO,
             "A temporary endpoint cannot be replayed."),
     REPLAY_BROWSER(
-            "replay-browser", REPLAY, SempStatus.NOT_ALLOWED, 409, Retry.NO, "A browser cannot ask for a replay."),
+            "replay-browser", REPLAY, SempStatus.NOT_ALLOWED, 409, Retry.NO, "A browser cannot request a replay."),
     REPLAY_NOT_EXCLUSIVE(
             "replay-not-exclusive",
             REPLAY,
             SempStatus.NOT_ALLOWED,
             409,
             Retry.NO,
-            "A client may start the replay of an exclusive endpoint only."),
+            "A client can replay only an exclusive endpoint."),
     REPLAY_NOT_ACTIVE_FLOW(
             "replay-not-active-flow",
             REPLAY,
             SempStatus.NOT_ALLOWED,
             409,
             Retry.NO,
-            "A client may start a replay from the flow that gets the endpoint's messages, not from one that stands by."),
+            "Only the endpoint's active consumer can start a replay."),
     REPLAY_NOT_RUNNING(
-            "replay-not-running", REPLAY, SempStatus.NOT_ALLOWED, 409, Retry.NO, "No replay runs on the endpoint."),
+            "replay-not-running", REPLAY, SempStatus.NOT_ALLOWED, 409, Retry.NO, "No replay is running on the endpoint."),
 
     STEPPED_DOWN(
             "stepped-down",
@@ -306,7 +309,7 @@ public enum ErrorCode {
             SempStatus.NOT_ALLOWED,
             503,
             Retry.YES,
-            "Another broker owns the VPN now; this one was fenced off."),
+            "Another broker has taken over the VPN."),
     DATABASE_UNAVAILABLE(
             "database-unavailable", STORE, SempStatus.NOT_ALLOWED, 503, Retry.YES, "The database cannot be reached."),
     LIVE_OWNER_EXISTS(
@@ -322,42 +325,43 @@ public enum ErrorCode {
             SempStatus.NOT_ALLOWED,
             503,
             Retry.NO,
-            "A setting of the database would lose acknowledged messages."),
+            "A database setting is unsafe or unsupported."),
     DATABASE_ACCESS_REFUSED(
             "database-access-refused",
             STORE,
             SempStatus.NOT_ALLOWED,
             503,
             Retry.NO,
-            "The database refuses the user or a privilege, or has no schema of that name."),
+            "The database denied access, or the schema does not exist."),
     LOG_INCOMPLETE(
             "log-incomplete",
             STORE,
             SempStatus.NOT_ALLOWED,
             500,
             Retry.NO,
-            "Entries above the checkpoint are missing from the log: the database was damaged, or restored in parts."),
+            "Log entries after the checkpoint are missing. The database is corrupt or was only partly restored."),
     CORRUPT_ENTRY_HEAD(
             "corrupt-entry-head",
             STORE,
             SempStatus.NOT_ALLOWED,
             500,
             Retry.NO,
-            "The head of a log entry does not match its checksum; above the checkpoint the VPN stops until an administrator accepts the named loss."),
+            "A log entry needed for recovery is corrupt or missing. The VPN stops until the database is restored."),
     CORRUPT_CHECKPOINT(
             "corrupt-checkpoint",
             STORE,
             SempStatus.NOT_ALLOWED,
             500,
             Retry.NO,
-            "A row of the checkpoint cannot be what was written, or does not belong to this log; the VPN stops until the database is restored."),
+            "A checkpoint row is corrupt or does not belong to this log. The VPN stops until the database"
+                    + " is restored."),
     CORRUPT_BODY(
             "corrupt-body",
             STORE,
             SempStatus.NOT_ALLOWED,
             500,
             Retry.NO,
-            "The body of one message does not match its checksum; that message cannot be delivered.");
+            "A message body failed its checksum and cannot be delivered.");
 
     private enum Retry {
         YES,

@@ -2,17 +2,17 @@ package io.reprise.broker.model.error;
 
 /** Where an error is met; the chapter it has in {@code docs/errors.md}. */
 public enum ErrorKind {
-    REQUEST("Requests", "A request that is refused as it stands. Nothing was done."),
+    REQUEST("Requests", "The request was rejected and had no effect."),
     NACK(
             "Publishing: refused",
-            "A guaranteed message that was not accepted. It is nowhere: on no endpoint, not in the log."),
+            "The message was rejected. It was not stored on any endpoint or in the replay log."),
     UNCERTAIN(
             "Publishing: uncertain",
-            "An operation whose outcome the broker cannot tell. It may or may not have been stored."),
-    BIND("Consuming", "A consumer that cannot attach to its endpoint, or was detached from it."),
-    XA("Distributed transactions", "A step of a transaction branch that cannot be done."),
-    REPLAY("Replay", "A replay that is not started, or not cancelled. Nothing was done, and what runs runs on."),
-    STORE("Storage and start", "The database, the log in it, or the ownership of a VPN.");
+            "The broker cannot tell whether the operation was stored."),
+    BIND("Consuming", "A consumer could not bind to its endpoint, or was unbound."),
+    XA("Distributed transactions", "An XA operation failed."),
+    REPLAY("Replay", "A request to start or cancel a replay was rejected. A running replay continues."),
+    STORE("Storage and start", "There is a problem with the database, the stored data or the ownership of a VPN.");
 
     private final String title;
     private final String text;

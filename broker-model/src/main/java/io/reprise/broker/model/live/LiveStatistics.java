@@ -5,23 +5,23 @@ package io.reprise.broker.model.live;
  *
  * @param subscribers live subscriptions
  * @param subjects known subjects
- * @param snapshots of them with a retained message
- * @param snapshotBytes sizes of those whose content is in memory
+ * @param snapshots subjects with a retained message
+ * @param snapshotBytes size of the snapshots cached in memory
  * @param cachedMsgs kept as history
- * @param cachedBytes their sizes, and 64 B for each
+ * @param cachedBytes size of the history, including 64 bytes per message
  * @param directMsgs published direct
  * @param demotedMsgs guaranteed ones that went to at least one live subscriber
  * @param promotedMsgs direct ones stored for at least one endpoint or the replay log
- * @param promotionDiscards direct ones of which that was not done, for want of room
+ * @param promotionDiscards direct messages not stored because of insufficient capacity
  * @param deliveredMsgs handed to live subscribers
  * @param directDiscards direct ones lost in a subscriber's own buffer
- * @param intakeDiscards direct ones dropped before any subscriber had them, as the live side did not keep up
+ * @param intakeDiscards direct messages dropped before fan-out because of overload
  * @param slowSubscribersEnded subscriptions ended as they did not keep up with guaranteed messages
- * @param snapshotsServed to subscribers
+ * @param snapshotsServed snapshots served to subscribers
  * @param historyHits messages of the history served
  * @param recoveriesInSync recoveries that were complete
- * @param recoveriesResynced recoveries that were not
- * @param evictedMsgs that left the history for a bound, not for their age
+ * @param recoveriesResynced recoveries that ended in DATA_RESYNC
+ * @param evictedMsgs messages evicted from the history by a size or count limit
  */
 public record LiveStatistics(
         int subscribers,

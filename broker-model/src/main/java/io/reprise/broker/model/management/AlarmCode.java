@@ -10,83 +10,103 @@ public enum AlarmCode {
     /** Of an endpoint. */
     MESSAGES_HELD(
             "endpoint",
-            "Messages are held: they died and their dead message queue does not exist or takes none, or they are damaged.",
-            "Look at the endpoint's messages with state `held` and their `heldReason`. Create the dead message queue, enable it or make room in it: they go there by themselves. Damaged ones can only be deleted."),
+            "Messages are held because they are corrupt, or their dead message queue is missing, disabled or full.",
+            "Check `heldReason` on the messages in state `held`. Create, enable or drain the dead message"
+                    + " queue, and they move automatically. Corrupt messages can only be deleted."),
     /** Of a dead message queue. */
     DEAD_MESSAGE_QUEUE_FILLING(
             "queue",
             "A dead message queue uses more than 80 % of its quota.",
-            "Find out why messages die (`deathReason`, `deathEndpointName`), then `retryMsgs` or `deleteMsgs`, or raise `maxMsgSpoolUsage`: when it is full, dead messages are held where they died."),
+            "Check `deathReason` and `deathEndpointName`, then use `retryMsgs` or `deleteMsgs`, or raise "
+                    + "`maxMsgSpoolUsage`. When the queue is full, dead messages are held on their source "
+                    + "endpoints."),
     /** Of an endpoint. */
     ENDPOINT_FILLING(
             "endpoint",
             "An endpoint uses more than 90 % of its quota.",
-            "Look at its `txFlows`: without consumers start them, with slow ones add some; else raise `maxMsgSpoolUsage`. When it is full, publishers are refused, or the oldest messages die, as it is configured."),
+            "Check its `txFlows`, then start or add consumers, or raise `maxMsgSpoolUsage`. A full "
+                    + "endpoint rejects new messages or dead-letters its oldest, depending on its settings."),
     /** Of the VPN. */
     VPN_SPOOL_FILLING(
             "VPN",
-            "The endpoints of the VPN use more than 90 % of its quota together.",
-            "List its endpoints with `where=spooledBytes%3E…` for the large ones and see to their consumers, or raise the VPN's `maxMsgSpoolUsage`: when it is full, every publisher is refused."),
+            "The VPN uses more than 90 % of its quota.",
+            "Find the large endpoints with `where=spooledBytes%3E…` and check their consumers, or raise "
+                    + "the VPN's `maxMsgSpoolUsage`. A full VPN stores no new messages on any endpoint."),
     /** Of the replay log. */
     REPLAY_LOG_FILLING(
             "replay log",
-            "The replay log has reached 90 % of its quota: the oldest messages leave it, and can't be replayed any more.",
-            "Nothing, if what it holds goes back far enough (`oldestSpooledTime`). Else raise its `maxSpoolUsage`, or let its topic filter take less. A running replay whose messages leave it fails."),
+            "The replay log has reached 90 % of its quota, and its oldest messages are being trimmed.",
+            "No action is needed if `oldestSpooledTime` is old enough. Otherwise raise `maxSpoolUsage` or"
+                    + " narrow the topic filter. A running replay fails if its messages are trimmed."),
     /** Of an activation. */
     ACTIVATION_PAUSED(
             "activation",
-            "An activation paused after deliveries in a row failed.",
-            "Read the bean's errors in the server's log, mend what it needs, then resume it (`activations/{activation}/resume`); with a `pauseInterval` it resumes by itself."),
+            "A bean was paused after consecutive delivery failures.",
+            "Fix the errors shown in the server log, then call `activations/{activation}/resume`. With "
+                    + "`failurePauseInterval`, the bean resumes automatically."),
     /** Of an activation. */
     ACTIVATION_UNBOUND(
             "activation",
-            "An activation can't consume: its endpoint is missing, switched off or taken, or its replay was refused.",
-            "The detail says what is wrong. Create or enable the endpoint: the activation tries again every `setupInterval`. One that has given up is resumed by `activations/{activation}/resume`."),
+            "A bean cannot consume. Its endpoint may be missing, disabled or in use, or its replay was rejected.",
+            "Fix the cause given in the detail. The bean retries every `setupInterval`. If it has given "
+                    + "up, call `activations/{activation}/resume`."),
     /** Of a REST consumer. */
     REST_CONSUMER_DOWN(
             "REST consumer",
-            "A REST delivery point can't reach one of its targets: nothing is posted to it, and messages wait uncounted.",
-            "The detail says why. Start the target, or mend `remoteHost`, `remotePort`, `tlsEnabled` or its certificate. If it is not allowed, a server's administrator adds it to `reprise.web.push.allowedTargets`. It is tried every `retryDelay`."),
+            "A REST delivery point cannot reach a target. Messages wait without using up attempts.",
+            "Start the target, or correct `remoteHost`, `remotePort`, `tlsEnabled` or its certificate. "
+                    + "The target must be in `reprise.web.push.allowedTargets`. The broker retries every "
+                    + "`retryDelay`."),
     /** Of the VPN. */
     DATABASE_AWAY(
             "VPN",
-            "The database can't be used.",
-            "Start the database, or mend what the detail names (address, user, password, full disk). Nothing stored is lost; publishers wait, then hear that the outcome is unknown. Service goes on by itself."),
+            "The database is unavailable.",
+            "Start the database, or fix the cause given in the detail (address, credentials, disk space)."
+                    + " Stored messages are safe, and the broker resumes automatically. Sends in progress may end "
+                    + "with an unknown outcome."),
     /** Of the VPN. */
     DATABASE_HISTORY_GROWS(
             "VPN",
-            "InnoDB has more than a million undo log records to purge: a long transaction keeps it from that, and tables grow.",
-            "Find the oldest transaction in `information_schema.innodb_trx`, most often a dump or a forgotten session, and end it."),
+            "InnoDB has more than a million undo records to purge. A long transaction is blocking the "
+                    + "purge, so tables grow.",
+            "Find the oldest transaction in `information_schema.innodb_trx` and end it. It is usually a "
+                    + "dump or an idle session."),
     /** Of the VPN. */
     VPN_NOT_SERVED(
             "VPN",
-            "The VPN can't be served though the database can be reached.",
-            "The detail says why, the server's log has more. It is tried again every second. If the log is damaged, restore a backup."),
+            "The VPN cannot start although the database is reachable.",
+            "See the detail and the server log. The broker retries every second. If the stored data is "
+                    + "corrupt, restore a backup."),
     /** Of the VPN. */
     VPN_STANDS_BY(
             "VPN",
             "Another broker serves the VPN; this one stands by.",
-            "Nothing on a standby. If this broker should serve it, stop the one that the detail names."),
+            "This is normal on a standby. To make this broker active, stop the one named in the detail."),
     /** Of the VPN. */
     CLOCK_REFUSED(
             "VPN",
-            "A jump of this machine's clock, which the database's denies, is refused.",
-            "Set this machine's clock, and the database's, by the same time server. Until they agree, time goes on from where it was."),
+            "The broker is ignoring a clock jump that the database's clock does not confirm.",
+            "Synchronise the clocks of the broker and the database. Until they agree, the broker "
+                    + "continues from its previous time."),
     /** Of the VPN. */
     COMMITTER_STALLED(
             "VPN",
-            "The committer has been at one log entry for more than ten seconds: nothing is stored meanwhile.",
-            "Look at the database: locks, a full disk, a stalled replication, a network that drops packets. Take a thread dump of the server for the thread `reprise-committer-<vpn>` if it is well."),
+            "A commit has taken more than ten seconds and is blocking all writes to the VPN.",
+            "Check the database for locks, a full disk, stalled replication or packet loss. If it is "
+                    + "healthy, inspect `reprise-committer-<vpn>` in a thread dump."),
     /** Of the VPN. */
     CHECKPOINT_LAGS(
             "VPN",
-            "A recovery would fold more than 200,000 log entries: checkpoints don't keep up, or fail.",
-            "Look in the server's log for `checkpoint of VPN`, and at the database's load. A restart takes longer meanwhile, and the log's table grows."),
+            "The checkpoint is more than 200,000 log entries behind.",
+            "Search the server log for `checkpoint of VPN`, and check the database's load. Until it "
+                    + "catches up, restarts take longer and the log table grows."),
     /** Of the VPN. */
     BRANCH_UNDECIDED(
             "VPN",
-            "A transaction branch has been prepared for more than ten minutes and nobody has decided it.",
-            "Its messages are in doubt and hold room. See that the transaction manager that prepared it runs its recovery; in WildFly look at `/subsystem=transactions/log-store=log-store:probe`.");
+            "An XA transaction has been in doubt for more than ten minutes.",
+            "Make sure that its transaction manager is running recovery. In WildFly, use "
+                    + "`/subsystem=transactions/log-store=log-store:probe`. Its messages stay locked and count "
+                    + "towards quotas.");
 
     private final String of;
     private final String text;

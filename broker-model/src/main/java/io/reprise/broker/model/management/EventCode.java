@@ -4,17 +4,17 @@ import java.util.Locale;
 
 /** Every event: a log line with a name that never changes, and a counter (spec 5.6). {@code docs/events.md} comes from here. */
 public enum EventCode {
-    MESSAGE_DEAD_LETTERED("Messages died and went to a dead message queue; one line for each log entry."),
-    MESSAGE_RETRIED("An administrator sent dead messages back to where they died; one line for each log entry."),
+    MESSAGE_DEAD_LETTERED("Messages were moved to a dead message queue. Logged once per commit."),
+    MESSAGE_RETRIED("Dead messages were returned to their source endpoints. Logged once per commit."),
     REDELIVERY_LIMIT_LOWERED(
-            "A message had been delivered more often than its consumer's limit allows now, and died at its next turn."),
-    REPLAY_LOG_OVER_QUOTA("Messages were refused to their publishers as the replay log had no room for them."),
+            "A message was dead-lettered because its delivery limit had been lowered below its count."),
+    REPLAY_LOG_OVER_QUOTA("Messages were rejected because the replay log was full."),
     REPLAY_LOG_TRIMMED(
-            "The oldest messages left the replay log, for its quota or by an administrator, after none had for a minute."),
-    REPLAY_STARTED("The replay of an endpoint started: what was on the endpoint was set aside."),
-    REPLAY_COMPLETED("All messages of a replay were acknowledged, or are gone from the endpoint for other reasons."),
+            "The replay log was trimmed, after at least a minute without trimming."),
+    REPLAY_STARTED("A replay started, and the endpoint's backlog was set aside."),
+    REPLAY_COMPLETED("All replayed messages were acknowledged or otherwise removed from the endpoint."),
     REPLAY_FAILED(
-            "A replay failed or was cancelled, the line says why: what had been set aside is on the endpoint again, where it was not acknowledged meanwhile."),
+            "A replay failed or was cancelled, and the unacknowledged backlog was restored."),
     ACTIVATION_PAUSED("An activation paused, after failures or by an administrator."),
     ACTIVATION_RESUMED("A paused activation resumed.");
 

@@ -5,14 +5,14 @@ package io.reprise.broker.model.management;
  * server. What {@code monitor} shows.
  *
  * @param up whether it works: a REST consumer as far as is known, a queue binding that is bound, a delivery point that has one of each
- * @param lastFailureReason why it last did not work, or a message was not taken; empty if never
- * @param lastFailureTime when that was, unix seconds; 0 is never
+ * @param lastFailureReason the reason for the last failure; empty if there was none
+ * @param lastFailureTime the time of the last failure in Unix seconds; 0 if there was none
  * @param inFlightMsgs messages being posted now
- * @param postedMsgs messages whose request was sent, or begun to be
+ * @param postedMsgs messages whose request was at least partly sent
  * @param ackedMsgs answered with 2xx, and acknowledged
- * @param failedMsgs answered with anything else, or not at all: counted deliveries
+ * @param failedMsgs attempts that got no 2xx response
  * @param unreachedMsgs messages that were not sent as the target could not be reached: not counted as delivered
- * @param refusedAttempts how often the target was not on the server's list of what is allowed, and nothing was tried
+ * @param refusedAttempts attempts skipped because the target is not on the allow list
  */
 public record PushStatistics(
         boolean up,

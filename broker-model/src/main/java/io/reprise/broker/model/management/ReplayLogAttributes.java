@@ -14,26 +14,25 @@ public final class ReplayLogAttributes {
             new AttributeType.Flag(),
             "",
             false,
-            "Whether messages are put into it; endpoints get them either way. Needs a quota.");
+            "Whether new messages are logged. Requires a quota, and does not affect delivery to endpoints.");
     public static final Attribute<Boolean> EGRESS_ENABLED = ALL.declare(
             "egressEnabled",
             new AttributeType.Flag(),
             "",
             false,
-            "Whether endpoints can be replayed from it. Needs a quota.");
+            "Whether replays are allowed. Requires a quota.");
     public static final Attribute<Long> MAX_SPOOL_USAGE = ALL.declare(
             "maxSpoolUsage",
             new AttributeType.Whole(0, 6_000_000),
             "MB",
             0L,
-            "Room for messages, in 10^6 bytes of body, properties and topic. Where 90 % of it would be passed the oldest leave the"
-                    + " log.");
+            "Quota for bodies, properties and topics, in 10^6 bytes. The oldest messages are trimmed at 90 % of it.");
     public static final Attribute<Boolean> TOPIC_FILTER_ENABLED = ALL.declare(
             "topicFilterEnabled",
             new AttributeType.Flag(),
             "",
             false,
-            "Whether only messages whose topic a filter of the log attracts are put into it; without filters that is none.");
+            "Whether only messages that match the topic filter are logged. An empty filter matches nothing.");
 
     private ReplayLogAttributes() {}
 }

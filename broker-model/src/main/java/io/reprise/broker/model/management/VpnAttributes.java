@@ -14,47 +14,46 @@ public final class VpnAttributes {
             new AttributeType.Flag(),
             "",
             true,
-            "Whether clients may use it. While it is off they are refused, and consumers and live streams lose it; what it holds stays, and"
-                    + " administrators may look at it and change it.");
+            "Whether clients may use the VPN. Disabling it closes consumers and streams. Messages are "
+                    + "kept, and administrators retain access.");
     public static final Attribute<Long> MAX_SPOOL_USAGE = ALL.declare(
             "maxMsgSpoolUsage",
             new AttributeType.Whole(0, 6_000_000),
             "MB",
             0L,
-            "Room for messages on all endpoints together, in 10^6 bytes as endpoints count them, without the replay log; 0 is"
-                    + " unlimited.");
+            "Quota for all endpoints together, excluding the replay log, in 10^6 bytes; 0 means no limit.");
     public static final Attribute<Boolean> REJECT_UNMATCHED = ALL.declare(
             "rejectMsgToSenderOnNoSubscriptionMatchEnabled",
             new AttributeType.Flag(),
             "",
             false,
-            "Whether a message that no endpoint attracts is refused to its publisher, instead of acknowledged and dropped.");
+            "Whether a send fails if no endpoint matches its topic.");
 
     public static final Attribute<PromotionPolicy> PROMOTION_POLICY = ALL.declare(
             "promotionPolicy",
             new AttributeType.Choice<>(PromotionPolicy.class, PromotionPolicy::word),
             "",
             PromotionPolicy.DISCARD,
-            "What happens to a direct message that endpoints or the replay log attract when storing can't keep up: they don't get it, or"
-                    + " its publisher waits.");
+            "Whether direct messages for endpoints and the replay log are discarded, or their publishers "
+                    + "wait, when storage cannot keep up.");
     public static final Attribute<Long> SNAPSHOT_EXPIRE_TIME = ALL.declare(
             "snapshotExpireTime",
             new AttributeType.Whole(0, 315_360_000),
             "s",
             0L,
-            "How long a subject's newest retained message is its snapshot, from when it was taken in; 0 is for ever.");
+            "Lifetime of a snapshot, measured from arrival; 0 means no limit.");
     public static final Attribute<Long> MAX_SNAPSHOTS = ALL.declare(
             "maxSnapshots",
             new AttributeType.Whole(0, 100_000_000),
             "",
             100_000L,
-            "Of how many snapshots the content is kept in memory; that of others is read from the database.");
+            "Maximum number of snapshots cached in memory. Others are read from the database.");
     public static final Attribute<Long> MAX_SNAPSHOT_BYTES = ALL.declare(
             "maxSnapshotBytes",
             new AttributeType.Whole(0, 1_000_000_000_000L),
             "B",
             64_000_000L,
-            "How much content of snapshots is kept in memory.");
+            "Maximum total size of the snapshots cached in memory.");
     public static final Attribute<Long> CACHE_EXPIRE_TIME = ALL.declare(
             "cacheExpireTime",
             new AttributeType.Whole(0, 86_400),
@@ -66,13 +65,13 @@ public final class VpnAttributes {
             new AttributeType.Whole(0, 1_000_000),
             "",
             1_000L,
-            "How many of a subject's newest guaranteed messages are kept for history and recovery.");
+            "Maximum number of guaranteed messages kept per subject for history and recovery.");
     public static final Attribute<Long> MAX_CACHE_BYTES = ALL.declare(
             "maxCacheBytes",
             new AttributeType.Whole(0, 1_000_000_000_000L),
             "B",
             64_000_000L,
-            "How much is kept for history and recovery on all subjects together: sizes of messages, and 64 B for each.");
+            "Maximum total size of the history, counting each message's size plus 64 bytes.");
 
     private VpnAttributes() {}
 }

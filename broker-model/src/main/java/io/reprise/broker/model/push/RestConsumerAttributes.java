@@ -32,7 +32,7 @@ public final class RestConsumerAttributes {
             new AttributeType.Form(HOST, "a DNS name or an IP address of at most 253 characters; empty"),
             "",
             "",
-            "The target. It must be on the server's list of what is allowed (`reprise.web.push.allowedTargets`); that is asked for each message.");
+            "The target's host. It is checked against `reprise.web.push.allowedTargets` for each message.");
     public static final Attribute<Long> REMOTE_PORT =
             ALL.declare("remotePort", new AttributeType.Whole(1, 65_535), "", 8080L, "The target's port.");
     public static final Attribute<Boolean> TLS_ENABLED = ALL.declare(
@@ -40,31 +40,32 @@ public final class RestConsumerAttributes {
             new AttributeType.Flag(),
             "",
             false,
-            "Whether it is https: the target's certificate must be of its name, and of an authority that the server's Java trusts.");
+            "Whether to use HTTPS. The certificate must match the host name and be trusted by the server's JVM.");
     public static final Attribute<Long> OUTGOING_CONNECTION_COUNT = ALL.declare(
             "outgoingConnectionCount",
             new AttributeType.Whole(1, 50),
             "",
             3L,
-            "How many messages are posted to it at the same time. With 1, and no other REST consumer, each is posted after the one before was settled.");
+            "Maximum number of concurrent requests. With 1 and no other REST consumer, messages are "
+                    + "posted one at a time.");
     public static final Attribute<Long> MAX_POST_WAIT_TIME = ALL.declare(
             "maxPostWaitTime",
             new AttributeType.Whole(1, 300),
             "s",
             30L,
-            "How long a request may take, connecting included; after that it has failed.");
+            "Request timeout, including the time to connect.");
     public static final Attribute<Long> RETRY_DELAY = ALL.declare(
             "retryDelay",
             new AttributeType.Whole(1, 300),
             "s",
             3L,
-            "How long nothing is posted to a target that can't be reached.");
+            "Delay before retrying an unreachable target.");
     public static final Attribute<AuthenticationScheme> AUTHENTICATION_SCHEME = ALL.declare(
             "authenticationScheme",
             new AttributeType.Choice<>(AuthenticationScheme.class, AuthenticationScheme::word),
             "",
             AuthenticationScheme.NONE,
-            "How requests say who sends them.");
+            "How requests authenticate to the target.");
     public static final Attribute<String> BASIC_USERNAME = ALL.declare(
             "authenticationHttpBasicUsername",
             new AttributeType.Form(USER, "text of at most 189 characters without a colon"),
@@ -76,7 +77,7 @@ public final class RestConsumerAttributes {
             new AttributeType.Secret(new AttributeType.Form(PASSWORD, "text of at most 128 characters")),
             "",
             "",
-            "The password, for `http-basic`. It is taken and never shown.");
+            "The password, for `http-basic`. Write-only.");
     public static final Attribute<String> HEADER = ALL.declare(
             "authenticationHttpHeaderName",
             new AttributeType.Form(
@@ -90,7 +91,7 @@ public final class RestConsumerAttributes {
             new AttributeType.Secret(new AttributeType.Form(HEADER_VALUE, "at most 4096 characters of ASCII")),
             "",
             "",
-            "Its value. It is taken and never shown.");
+            "The header's value, for `http-header`. Write-only.");
 
     static {
         Map.of(

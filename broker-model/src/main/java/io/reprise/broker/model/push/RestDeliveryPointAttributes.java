@@ -14,19 +14,19 @@ public final class RestDeliveryPointAttributes {
             new AttributeType.Flag(),
             "",
             false,
-            "Whether it takes messages of its queues and posts them. Switched off, what is being posted is still settled.");
+            "Whether the delivery point posts messages. Requests in progress finish when it is disabled.");
     public static final Attribute<String> SERVICE = ALL.declare(
             "service",
             new AttributeType.Text(50),
             "",
             "",
-            "The service that it connects to: for people, nothing goes by it.");
+            "Name of the target service, for information only.");
     public static final Attribute<String> VENDOR = ALL.declare(
             "vendor",
             new AttributeType.Text(50),
             "",
             "",
-            "The vendor of that service: for people, nothing goes by it.");
+            "Vendor of the target service, for information only.");
 
     static {
         ALL.declareForeign("clientProfileName", "default");

@@ -273,9 +273,9 @@ class EndpointSettingsTest {
         return """
                 # Settings of queues and topic endpoints
 
-                Produced from `EndpointAttributes`; do not edit. Where *topic endpoint* is empty, name, values and default are as on a
-                queue. `redeliveryEnabled` and
-                `maxRedeliveryCount` are accepted and shown as a view of `maxRedelivery`.
+                Generated from `EndpointAttributes`; do not edit. The column *Topic endpoint* shows where topic
+                endpoints differ from queues. See [Topics and queues](topics-and-queues.md) and
+                [Redelivery](redelivery.md) for examples.
 
                 """ + table;
     }

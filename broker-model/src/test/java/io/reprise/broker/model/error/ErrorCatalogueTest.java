@@ -65,9 +65,9 @@ class ErrorCatalogueTest {
         StringBuilder page = new StringBuilder("""
                 # Errors
 
-                Produced from `ErrorCode`; do not edit. Every error has a stable name, which answers, log lines and metrics use.
-                *SEMP* is status and number in the management API's envelope, *HTTP* the status elsewhere. *Retry* says that the same
-                request may be sent again as it is, cannot do anything twice, and may succeed later without a change of configuration.
+                Generated from `ErrorCode`; do not edit. Each error has a stable code, used in responses, logs and
+                metrics. *SEMP* is the status in the management API, and *HTTP* is the status elsewhere. *Retry* means
+                that the same request is safe to repeat and may succeed without a configuration change.
                 """);
         for (ErrorKind kind : ErrorKind.values()) {
             page.append("\n## ")

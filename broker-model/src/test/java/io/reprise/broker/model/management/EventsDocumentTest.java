@@ -24,18 +24,20 @@ class EventsDocumentTest {
         CheckedInDocument.named("events.md").mustBe("""
                 # Events and alarms
 
-                Produced from `EventCode` and `AlarmCode`; do not edit. They are of this server's memory: a restart begins anew.
+                Generated from `EventCode` and `AlarmCode`; do not edit. Alarms and event counts are kept in memory on
+                each server, and reset by a restart.
 
                 ## Alarms
 
-                A condition that somebody should end. It is under `monitor/msgVpns/{vpn}/alarms` with the time since when it holds and, for
-                the last hundred, when it ended; two log lines `[alarm <name>]`; and the gauge `reprise_alarms{vpn,alarm}`, how many hold.
+                An alarm is a condition that needs attention. `monitor/msgVpns/{vpn}/alarms` lists the active alarms and
+                the last 100 cleared ones. Raising and clearing an alarm each log a line `[alarm <name>]`. The gauge
+                `reprise_alarms{vpn,alarm}` counts the active ones.
 
                 """ + alarms + """
 
                         ## Events
 
-                        Something that happened: a log line `[event <name>]` and the counter `reprise_events_total{vpn,event}`.
+                        Each event logs a line `[event <name>]` and increments `reprise_events_total{vpn,event}`.
 
                         """ + events);
     }

@@ -26,8 +26,8 @@ class ObjectKindTest {
                 .mustBe("""
                 # Settings of ACL profiles, client usernames and other objects of a VPN
 
-                Produced from `ObjectKind`; do not edit. Read by GET, made by POST and PUT, changed by PUT and PATCH, deleted by DELETE of
-                `config/msgVpns/{vpn}/…`. How they work together is in [management-api.md](management-api.md).
+                Generated from `ObjectKind`; do not edit. The paths are under `config/msgVpns/{vpn}` in the [management
+                API](management-api.md). See [Security](security.md) and [Webhooks](webhooks.md) for examples.
 
                 """
                         + Arrays.stream(ObjectKind.values())
@@ -45,7 +45,7 @@ class ObjectKindTest {
                 + kind.nameAttribute()
                 + "}";
         String table = kind.attributes().all().isEmpty()
-                ? "It has its name alone.\n"
+                ? "This object has no settings besides its name.\n"
                 : SettingsTable.of(kind.attributes()).toString();
         return "## `" + path + "`\n\n" + table;
     }

@@ -63,8 +63,8 @@ class ReplayLogSettingsTest {
         CheckedInDocument.named("replay-log-settings.md").mustBe("""
                 # Settings of a replay log
 
-                Produced from `ReplayLogAttributes`; do not edit. Given to POST of `config/msgVpns/{vpn}/replayLogs`, changed by PATCH and PUT
-                of `config/msgVpns/{vpn}/replayLogs/{replayLog}`. A VPN has one replay log at most.
+                Generated from `ReplayLogAttributes`; do not edit. Set these at `config/msgVpns/{vpn}/replayLogs` in the
+                [management API](management-api.md). See [Replay](replay.md) for examples.
 
                 """ + SettingsTable.of(ReplayLogAttributes.ALL));
     }

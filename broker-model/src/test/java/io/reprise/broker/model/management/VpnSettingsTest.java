@@ -35,7 +35,8 @@ class VpnSettingsTest {
         CheckedInDocument.named("vpn-settings.md").mustBe("""
                 # Settings of a VPN
 
-                Produced from `VpnAttributes`; do not edit. Read by GET and changed by PUT and PATCH of `config/msgVpns/{vpn}`.
+                Generated from `VpnAttributes`; do not edit. Set these at `config/msgVpns/{vpn}` in the [management
+                API](management-api.md#vpns).
 
                 """ + SettingsTable.of(VpnAttributes.ALL));
     }

@@ -11,19 +11,19 @@ import io.reprise.broker.model.replay.ReplayStatus;
  * @param replaySuccessCount completed
  * @param replayFailureCount failed or cancelled
  * @param replayRefusedCount starts refused
- * @param replayedTxMsgCount messages that the last one has put on the endpoint
- * @param replayedAckedMsgCount those of them that have left it
- * @param lastReplayStartTime when the last one was started
- * @param lastReplayCompleteTime when one was completed
- * @param lastReplayFailureTime when one failed
- * @param lastReplayFailureReason why, {@code n/a} if none did
+ * @param replayedTxMsgCount messages that the last replay added to the endpoint
+ * @param replayedAckedMsgCount replayed messages that have left the endpoint
+ * @param lastReplayStartTime when the last replay started
+ * @param lastReplayCompleteTime when a replay last completed
+ * @param lastReplayFailureTime when a replay last failed
+ * @param lastReplayFailureReason why a replay last failed, or {@code n/a}
  * @param lastReplayedMsgTxTime when messages were last put on the endpoint
- * @param replayCursorMsgId up to which message of the log it has looked
- * @param replayRangeEndMsgId with which it ends
- * @param replayRemainingMsgCount messages of the log that it has still to look at
- * @param replayEstimatedEndTime when that is done, 0 if it is not known
- * @param replayHeldBackMsgCount live messages that wait for it
- * @param replaySetAsideMsgCount messages that come back if it fails
+ * @param replayCursorMsgId the replay's current position in the log
+ * @param replayRangeEndMsgId the last message of the replayed range
+ * @param replayRemainingMsgCount logged messages still to scan
+ * @param replayEstimatedEndTime estimated end of the scan; 0 if unknown
+ * @param replayHeldBackMsgCount live messages waiting behind the replay
+ * @param replaySetAsideMsgCount messages that are restored if the replay fails
  */
 record ReplayFigures(
         String replayState,

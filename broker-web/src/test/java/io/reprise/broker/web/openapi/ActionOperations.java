@@ -13,13 +13,13 @@ import java.util.Map;
 
 /** Descriptions of the actions, with the schemas of what they take and tell. A new action gets its description here. */
 final class ActionOperations {
-    private static final String TIME = " Unix seconds, a text with an offset, or so long ago (-PT20M).";
+    private static final String TIME = " Unix seconds, an ISO 8601 time with an offset, or a negative duration (-PT20M).";
 
     private ActionOperations() {}
 
     static List<Description> all() {
         return List.of(
-                Description.of("EndpointActions.retryMsgs", "Sends dead messages back to where they died.")
+                Description.of("EndpointActions.retryMsgs", "Returns dead messages to their source endpoints.")
                         .butNot("topicEndpoints")
                         .takes("Selection", EMPTY)
                         .tells("RetriedMsgs")
@@ -34,17 +34,19 @@ final class ActionOperations {
                         .takes("Selection", EMPTY)
                         .tells("DeadLetteredMsgs")
                         .refuses(ErrorCode.INVALID_SELECTOR, ErrorCode.NOT_ALLOWED),
-                Description.of("EndpointActions.releaseMsgs", "Has delayed messages offered again now.")
+                Description.of("EndpointActions.releaseMsgs", "Makes delayed messages available now.")
                         .takes("Nothing", EMPTY)
                         .tells("ReleasedMsgs"),
-                Description.of("Messages.act", "Does this to one message: {action}.")
+                Description.of("Messages.act", "Applies the {action} action to one message.")
                         .words("action", "delete", "retry", "release")
                         .butNot("topicEndpoints", "retry")
                         .takes("Nothing", EMPTY)
                         .refuses(ErrorCode.NOT_ALLOWED),
                 Description.of(
                                 "ReplayActions.start",
-                                "Starts a replay: what is on the {endpoint} is removed, and what the replay log holds of its subscriptions is put on it. A client may, of an exclusive endpoint that it owns or may consume from.")
+                                "Replaces the {endpoint}'s backlog with the logged messages that match "
+                                        + "its subscriptions. A client may replay only an exclusive endpoint that "
+                                        + "it can consume from.")
                         .takes("StartReplay", "{'dryRun':true}")
                         .tells("StartedReplay")
                         .refuses(
@@ -56,12 +58,12 @@ final class ActionOperations {
                                 ErrorCode.REPLAY_NOT_EXCLUSIVE),
                 Description.of(
                                 "ReplayActions.cancel",
-                                "Cancels the running replay: what was there before and is not acknowledged comes back.")
+                                "Cancels the running replay and restores the unacknowledged backlog.")
                         .takes("CancelReplay", EMPTY)
                         .refuses(ErrorCode.REPLAY_NOT_RUNNING),
                 Description.of(
                                 "ReplayActions.copy",
-                                "Appends one message of the replay log to the {endpoint}, as a new one.")
+                                "Copies one message from the replay log to the {endpoint}.")
                         .takes("CopyMsgFromReplayLog", "{'replicationGroupMsgId':'{replicationGroupMsgId}'}")
                         .tells("CopiedMsg")
                         .refuses(
@@ -73,7 +75,7 @@ final class ActionOperations {
                                 ErrorCode.VPN_QUOTA_EXCEEDED),
                 Description.of(
                                 "EndpointActions.copyMsgFromQueue",
-                                "Appends one message of a queue to the {endpoint}, as a new one; the queue keeps it.")
+                                "Copies one message from a queue to the {endpoint}.")
                         .takes(
                                 "CopyMsgFromQueue",
                                 "{'sourceQueueName':'orders/eu','replicationGroupMsgId':'{replicationGroupMsgId}'}")
@@ -86,13 +88,14 @@ final class ActionOperations {
                 Description.of("Snapshots.delete", "Deletes the snapshot of a subject.")
                         .takes("Nothing", EMPTY)
                         .refuses(ErrorCode.INVALID_TOPIC),
-                Description.of("ReplayLogActions.trim", "Takes the oldest messages out of the replay log.")
+                Description.of("ReplayLogActions.trim", "Trims the oldest messages from the replay log.")
                         .takes("TrimLoggedMsgs", "{'olderThanTime':'-P7D'}")
                         .tells("TrimmedMsgs")
                         .refuses(ErrorCode.MISSING_PARAMETER),
                 Description.of(
                                 "ActivationResource.act",
-                                "Does this to an activation of this server, until it restarts: {action}.")
+                                "Applies the {action} action to a bean on this server. The effect does "
+                                        + "not survive a restart.")
                         .words("action", "pause", "resume")
                         .takes("Nothing", EMPTY)
                         .tells("MonitorMsgVpnActivation"));
@@ -103,20 +106,20 @@ final class ActionOperations {
         schemas.put("Nothing", Fields.of("An object without attributes.").schema());
         schemas.put(
                 "Selection",
-                Fields.of("Which messages.")
-                        .text("selector", "A selector of Jakarta Messaging; all messages without it.")
+                Fields.of("The messages to act on.")
+                        .text("selector", "A Jakarta Messaging selector. If omitted, all messages match.")
                         .schema());
         schemas.put("StartReplay", startReplay());
         schemas.put("StartedReplay", startedReplay());
         schemas.put(
                 "CancelReplay",
-                Fields.of("How a replay is cancelled.")
-                        .flag("forceComplete", "SEMP's; makes no difference, as cancelling never waits for consumers.")
+                Fields.of("Options for cancelling a replay.")
+                        .flag("forceComplete", "Accepted for SEMP compatibility. Cancelling never waits for consumers.")
                         .schema());
         schemas.put(
                 "CopyMsgFromReplayLog",
-                Fields.of("Which message is copied.")
-                        .text("replicationGroupMsgId", "The message of the replay log.")
+                Fields.of("The logged message to copy.")
+                        .text("replicationGroupMsgId", "The id of the logged message.")
                         .text("sourceReplayLogName", "The name of the VPN's replay log.")
                         .required("replicationGroupMsgId")
                         .schema());
@@ -127,23 +130,23 @@ final class ActionOperations {
                         .schema());
         schemas.put(
                 "CopyMsgFromQueue",
-                Fields.of("Which message to copy.")
-                        .text("sourceQueueName", "The queue that has it.")
+                Fields.of("The queued message to copy.")
+                        .text("sourceQueueName", "The source queue.")
                         .text(
                                 "replicationGroupMsgId",
-                                "The id of the message, as the queue's list of messages shows it.")
+                                "The id of the message on the source queue.")
                         .required("sourceQueueName", "replicationGroupMsgId")
                         .schema());
         schemas.put(
                 "CopiedMsgOfQueue",
                 Fields.of("The copy.")
-                        .number("msgId", "The id by which the endpoint's list of messages has it.")
+                        .number("msgId", "The id of the copy on the target endpoint.")
                         .schema());
         schemas.put(
                 "TrimLoggedMsgs",
-                Fields.of("Up to where the replay log is trimmed: one of the two.")
-                        .text("olderThanTime", "What was taken in strictly before it goes." + TIME)
-                        .text("beforeMsg", "What comes before the message of this replicationGroupMsgId goes.")
+                Fields.of("The trim position. Set exactly one field.")
+                        .text("olderThanTime", "Trims messages received before this time." + TIME)
+                        .text("beforeMsg", "Trims messages before this replicationGroupMsgId.")
                         .schema());
         putCount(schemas, "TrimmedMsgs", "trimmedMsgCount");
         putCount(schemas, "DeletedMsgs", "deletedMsgCount");
@@ -151,13 +154,14 @@ final class ActionOperations {
         putCount(schemas, "ReleasedMsgs", "releasedMsgCount");
         schemas.put(
                 "RetriedMsgs",
-                Fields.of("What became of dead messages.")
-                        .number("retriedMsgCount", "How many went.")
-                        .number("stayedMsgCount", "How many stayed.")
+                Fields.of("The result of a retry.")
+                        .number("retriedMsgCount", "Messages retried.")
+                        .number("stayedMsgCount", "Messages not retried.")
                         .add(
                                 "stayed",
                                 new ObjectSchema().additionalProperties(new IntegerSchema().format("int64")),
-                                "How many stayed for which reason: not-dead, not-free, origin-deleted, no-room, replaced, damaged.")
+                                "Messages not retried, by reason: not-dead, not-free, origin-deleted, "
+                                        + "no-room, replaced, damaged.")
                         .schema());
         return schemas;
     }
@@ -165,35 +169,35 @@ final class ActionOperations {
     private static void putCount(Map<String, Schema<?>> schemas, String name, String field) {
         schemas.put(
                 name,
-                Fields.of("What an action did.")
-                        .number(field, "How many messages it concerned.")
+                Fields.of("The result of an action.")
+                        .number(field, "Messages affected.")
                         .schema());
     }
 
     private static Schema<?> startReplay() {
-        return Fields.of("What is replayed; without a start from the beginning of the log.")
+        return Fields.of("The range to replay. The default is the whole log.")
                 .text("replayLogName", "The name of the VPN's replay log.")
-                .text("fromTime", "Begins with what was taken in then." + TIME)
-                .text("afterMsg", "Begins after the message of this replicationGroupMsgId.")
-                .text("toTime", "Ends with what was taken in then." + TIME)
-                .text("toMsg", "Ends with the message of this replicationGroupMsgId.")
+                .text("fromTime", "Start time." + TIME)
+                .text("afterMsg", "Starts after this replicationGroupMsgId.")
+                .text("toTime", "End time." + TIME)
+                .text("toMsg", "Ends with this replicationGroupMsgId.")
                 .number(
                         "ratePerSecond",
-                        "How many messages a second; 0 is no limit.",
+                        "Maximum messages per second; 0 means no limit.",
                         0,
                         ReplayRequest.MAX_RATE_PER_SECOND)
-                .flag("dryRun", "Changes nothing and counts exactly.")
+                .flag("dryRun", "Counts the affected messages without changing anything.")
                 .schema();
     }
 
     private static Schema<?> startedReplay() {
-        return Fields.of("What the start of a replay selects.")
-                .number("fromTime", "When the first message of the range was taken in, unix seconds.")
+        return Fields.of("The range selected for a replay.")
+                .number("fromTime", "When the first message of the range was received, in Unix seconds.")
                 .number("firstMsgId", "The first message of the range.")
                 .number("lastMsgId", "The last message of the range.")
-                .number("loggedMsgCount", "How many messages of the log lie in the range.")
-                .number("ratePerSecond", "As asked for.")
-                .flag("dryRun", "As asked for.")
+                .number("loggedMsgCount", "Logged messages in the range.")
+                .number("ratePerSecond", "As requested.")
+                .flag("dryRun", "As requested.")
                 .number("matchingMsgCount", "With dryRun: how many would be replayed.")
                 .number("removedMsgCount", "With dryRun: how many would be removed from the endpoint.")
                 .number("removedNotLoggedMsgCount", "With dryRun: how many of these are not in the log.")

@@ -13,7 +13,7 @@ import java.util.Map;
 final class DefinitionOperations {
     private static final String JSON = "application/json";
     private static final String EXAMPLE = "{'definitionsVersion':1,'msgVpns':[{'msgVpnName':'default'}]}";
-    private static final String DOCUMENT = "The document, which PUT takes.";
+    private static final String DOCUMENT = "The definitions, in the form accepted by PUT.";
 
     private DefinitionOperations() {}
 
@@ -21,40 +21,40 @@ final class DefinitionOperations {
         return List.of(
                 Description.of(
                                 "DefinitionsResource.read",
-                                "All that is configured of every VPN as one document, without secrets and messages; settings that it does not have are at their defaults.")
+                                "Exports the configuration of all VPNs, without secrets, messages or default values.")
                         .plain(JSON, Fields.reference("Definitions"), DOCUMENT, "")
                         .versioned(),
                 Description.of(
                                 "DefinitionsResource.readVpn",
-                                "All that is configured of a VPN as one document, as for every VPN.")
+                                "Exports the configuration of one VPN.")
                         .plain(JSON, Fields.reference("Definitions"), DOCUMENT, "")
                         .versioned(),
                 imports(
                         Description.of(
                                 "DefinitionsResource.replace",
-                                "Imports a document: planned for all its VPNs, and done only if nothing is wrong with any of it; each VPN in one transaction.")),
+                                "Validates the whole document, then imports each VPN in one transaction.")),
                 imports(Description.of(
                         "DefinitionsResource.replaceVpn",
-                        "Imports a document with that VPN alone, which is made if it is missing.")));
+                        "Imports the definitions of one VPN, creating it if necessary.")));
     }
 
     private static Description imports(Description description) {
         return description
                 .with(
                         List.of(
-                                Parameters.query("dryRun", Parameters.flag(false), "Whether it is only planned."),
+                                Parameters.query("dryRun", Parameters.flag(false), "Returns the plan without applying it."),
                                 Parameters.query(
                                         "prune",
                                         Parameters.flag(false),
-                                        "Whether what is not in the document is deleted, in the VPNs that it names."),
+                                        "Deletes objects that the document omits, in the VPNs that it names."),
                                 Parameters.query(
                                         "pruneMessages",
                                         Parameters.flag(false),
-                                        "Whether that may take endpoints and a replay log with messages."),
+                                        "Allows pruning endpoints and replay logs that contain messages."),
                                 Parameters.query(
                                         "onConflict",
                                         Parameters.words("fail", "fail", "replace", "keep"),
-                                        "What happens to an object that exists with other settings: it is a problem, gets those of the document, or stays.")))
+                                        "How to handle an existing object with different settings.")))
                 .takes("Definitions", EXAMPLE)
                 .tells("ImportPlan")
                 .versioned()
@@ -72,23 +72,23 @@ final class DefinitionOperations {
         Map<String, Schema<?>> schemas = new LinkedHashMap<>();
         schemas.put(
                 "Definitions",
-                Fields.of("What is configured of VPNs.")
-                        .number("definitionsVersion", "The version of this form: 1.", 1, 1)
-                        .list("msgVpns", "MsgVpnDefinition", "The VPNs, in the order of names.")
+                Fields.of("The configuration of one or more VPNs.")
+                        .number("definitionsVersion", "The format version: 1.", 1, 1)
+                        .list("msgVpns", "MsgVpnDefinition", "The VPNs, sorted by name.")
                         .schema());
         schemas.put(
                 "MsgVpnDefinition",
                 new ObjectSchema()
                         .additionalProperties(new Schema<>())
                         .description(
-                                "A VPN with its settings, as MsgVpn, and its collections (queues, topicEndpoints, replayLogs, aclProfiles and the"
-                                        + " like) as lists of objects with their settings, in which are the collections of what belongs to them."));
-        Fields plan = Fields.of("What an import did, or would do.")
-                .flag("applied", "Whether it is done.")
-                .list("changes", "PlannedChange", "Object by object.")
-                .list("problems", "DefinitionProblem", "Why it can't be done; empty but with dryRun.");
+                                "A VPN's settings (see MsgVpn) and its nested collections, such as "
+                                        + "queues, topicEndpoints, replayLogs and aclProfiles."));
+        Fields plan = Fields.of("The plan or result of an import.")
+                .flag("applied", "Whether the import was applied.")
+                .list("changes", "PlannedChange", "One entry per object.")
+                .list("problems", "DefinitionProblem", "Problems that prevent the import. Only a dry run lists them here.");
         for (PlannedAction action : PlannedAction.values()) {
-            plan.number(action.word() + "Count", "How many of the changes are " + action.word() + ".");
+            plan.number(action.word() + "Count", "Number of changes with the action " + action.word() + ".");
         }
         schemas.put("ImportPlan", plan.schema());
         schemas.put("PlannedChange", change());
@@ -96,33 +96,33 @@ final class DefinitionOperations {
                 "PlannedAttribute",
                 Fields.of("An attribute that differs.")
                         .text("attribute", "Its name.")
-                        .add("from", new Schema<>(), "What it is.")
-                        .add("to", new Schema<>(), "What the document says.")
+                        .add("from", new Schema<>(), "The current value.")
+                        .add("to", new Schema<>(), "The value in the document.")
                         .schema());
         schemas.put(
                 "DefinitionProblem",
-                Fields.of("Why a document can't be imported.")
-                        .text("status", "SEMP's word.")
-                        .text("code", "Its name in the catalogue of errors.")
-                        .text("description", "What is wrong, with the VPN and the object.")
+                Fields.of("A problem that prevents an import.")
+                        .text("status", "The SEMP status.")
+                        .text("code", "The error code.")
+                        .text("description", "A description that names the VPN and the object.")
                         .schema());
         return schemas;
     }
 
     private static Schema<?> change() {
-        return Fields.of("What happens to one object.")
+        return Fields.of("The change to one object.")
                 .oneOf(
                         "action",
-                        "That. With keep and conflict it differs and stays.",
+                        "The action. With keep and conflict, the object differs but is not changed.",
                         Arrays.stream(PlannedAction.values())
                                 .map(PlannedAction::word)
                                 .toArray(String[]::new))
-                .text("msgVpnName", "The VPN it is in.")
-                .text("collection", "The segment of paths that it is under.")
-                .text("owner", "The name of the object it belongs to; absent if that is the VPN.")
+                .text("msgVpnName", "The object's VPN.")
+                .text("collection", "The object's collection.")
+                .text("owner", "The parent object's name, unless the parent is the VPN.")
                 .text("name", "Its name.")
-                .list("attributes", "PlannedAttribute", "Those that differ.")
-                .number("deletedMsgCount", "How many messages go with it.")
+                .list("attributes", "PlannedAttribute", "The attributes that differ.")
+                .number("deletedMsgCount", "Messages deleted with the object.")
                 .schema();
     }
 }

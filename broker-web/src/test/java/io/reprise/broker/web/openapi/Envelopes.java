@@ -17,30 +17,30 @@ final class Envelopes {
         Map<String, Schema<?>> schemas = new LinkedHashMap<>();
         schemas.put(
                 "SempRequest",
-                Fields.of("What was asked.")
-                        .text("method", "The verb.")
-                        .text("uri", "The address.")
+                Fields.of("The request.")
+                        .text("method", "The HTTP method.")
+                        .text("uri", "The request URI.")
                         .schema());
         schemas.put(
                 "SempPaging",
-                Fields.of("Where the next page is; absent on the last.")
+                Fields.of("The next page. Absent on the last page.")
                         .text("cursorQuery", "The query of the next page.")
-                        .text("nextPageUri", "The address of the next page.")
+                        .text("nextPageUri", "The URI of the next page.")
                         .schema());
         schemas.put("SempMeta", meta().schema());
         schemas.put(
                 "SempListMeta",
-                meta().number("count", "How many objects match, now.")
+                meta().number("count", "The current number of matching objects.")
                         .object("paging", "SempPaging")
                         .schema());
         schemas.put(
                 "SempErrorDetail",
                 Fields.of("Why a request was refused.")
-                        .number("code", "SEMP's number.")
-                        .text("description", "What failed, on which object, the value, and what is allowed.")
+                        .number("code", "The SEMP error code.")
+                        .text("description", "A description of the error.")
                         .oneOf(
                                 "status",
-                                "SEMP's word.",
+                                "The SEMP status.",
                                 Arrays.stream(SempStatus.values())
                                         .map(Enum::name)
                                         .toArray(String[]::new))
@@ -48,14 +48,14 @@ final class Envelopes {
         schemas.put("SempErrorMeta", meta().object("error", "SempErrorDetail").schema());
         schemas.put(
                 "SempError",
-                Fields.of("A refusal: nothing happened.")
+                Fields.of("An error response.")
                         .object("meta", "SempErrorMeta")
                         .schema());
         schemas.put(
                 "SempLinks",
                 new ObjectSchema()
                         .additionalProperties(new StringSchema())
-                        .description("Addresses of the object and of what it has."));
+                        .description("URIs of the object and its collections."));
         schemas.put("SempDone", Fields.of("Done.").object("meta", "SempMeta").schema());
         schemas.put("Problem", problem());
         return schemas;
@@ -74,25 +74,25 @@ final class Envelopes {
     static Schema<?> ofList(String schema) {
         return Fields.of("A page of a list of " + schema + ".")
                 .list("data", schema, "The objects.")
-                .add("links", new ArraySchema().items(Fields.reference("SempLinks")), "For each object.")
+                .add("links", new ArraySchema().items(Fields.reference("SempLinks")), "The links of each object.")
                 .object("meta", "SempListMeta")
                 .schema();
     }
 
     private static Fields meta() {
-        return Fields.of("About the request and its answer.")
+        return Fields.of("Request and response metadata.")
                 .object("request", "SempRequest")
                 .number("responseCode", "The HTTP status.");
     }
 
     private static Schema<?> problem() {
-        return Fields.of("A refusal (RFC 9457): nothing happened, but where the outcome is unknown (504).")
+        return Fields.of("An RFC 9457 problem document. The request had no effect, except that the outcome of a 504 is unknown.")
                 .text("type", "urn:reprise:error: and the code.")
                 .text("title", "The error in one sentence.")
                 .number("status", "The HTTP status.")
-                .text("detail", "What failed, on which object, the value, and what is allowed.")
-                .text("code", "The error's code, of docs/errors.md.")
-                .flag("retryable", "Whether the same may be sent again as it is, and succeed later.")
+                .text("detail", "A description of the error.")
+                .text("code", "The error code; see docs/errors.md.")
+                .flag("retryable", "Whether the same request can safely be retried.")
                 .schema();
     }
 }

@@ -6,45 +6,46 @@ import java.util.List;
 /** Descriptions of the resources under {@code SEMP/v2/config} and {@code monitor}. A new resource's methods get theirs here. */
 final class ManagementOperations {
     static final String EMPTY = "{}";
-    private static final String VERSION = "Without If-Match the newest version is taken.";
+    private static final String VERSION = "Without If-Match, the change applies to the latest version.";
 
     private ManagementOperations() {}
 
     static List<Description> all() {
         return List.of(
-                Description.of("ConfigVpns.list", "The VPNs and their settings, in the order of names.")
+                Description.of("ConfigVpns.list", "Lists the VPNs and their settings by name.")
                         .list("MsgVpn"),
                 Description.of("ConfigVpns.read", "A VPN's settings.")
                         .object("MsgVpn")
                         .versioned(),
-                Description.of("ConfigVpns.create", "Creates a VPN, which is served when the answer comes.")
+                Description.of("ConfigVpns.create", "Creates a VPN and waits until it is ready.")
                         .takes("MsgVpn", "{'msgVpnName':'orders','maxMsgSpoolUsage':500}")
                         .object("MsgVpn")
                         .refuses(ErrorCode.ALREADY_EXISTS, ErrorCode.MISSING_PARAMETER),
                 Description.of(
                                 "ConfigVpns.replace",
-                                "Replaces a VPN's settings, or creates the VPN; what is not given takes its default. "
+                                "Creates or replaces a VPN. Omitted settings get their defaults. "
                                         + VERSION)
                         .takes("MsgVpn", "{'maxMsgSpoolUsage':800}")
                         .object("MsgVpn")
                         .versioned(),
-                Description.of("ConfigVpns.change", "Changes the settings given. " + VERSION)
+                Description.of("ConfigVpns.change", "Updates the given settings. " + VERSION)
                         .takes("MsgVpn", "{'maxMsgSpoolUsage':900}")
                         .object("MsgVpn")
                         .versioned(),
                 Description.of(
                                 "ConfigVpns.delete",
-                                "Deletes a VPN that holds nothing any more: no endpoints but its dead message queue, no messages, no replay log.")
+                                "Deletes a VPN. It must have no messages, no replay log and no endpoints "
+                                        + "except its dead message queue.")
                         .versioned()
                         .refuses(ErrorCode.NOT_ALLOWED),
                 Description.of(
                                 "ConfigEndpoints.list",
-                                "The {endpoints} of a VPN and their settings, in the order of names.")
+                                "Lists a VPN's {endpoints} and their settings by name.")
                         .list("MsgVpn{Endpoint}"),
                 Description.of("ConfigEndpoints.read", "A {endpoint}'s settings.")
                         .object("MsgVpn{Endpoint}")
                         .versioned(),
-                Description.of("ConfigEndpoints.create", "Creates a {endpoint}; what is not given takes its default.")
+                Description.of("ConfigEndpoints.create", "Creates a {endpoint}. Omitted settings get their defaults.")
                         .takes(
                                 "MsgVpn{Endpoint}",
                                 "{'{attribute}':'{example}','ingressEnabled':true,'egressEnabled':true}")
@@ -56,13 +57,14 @@ final class ManagementOperations {
                                 ErrorCode.NOT_SUPPORTED),
                 Description.of(
                                 "ConfigEndpoints.replace",
-                                "Replaces a {endpoint}'s settings, or creates it; what is not given takes its default. Subscriptions and messages stay. "
+                                "Creates or replaces a {endpoint}. Omitted settings get their defaults. "
+                                        + "Subscriptions and messages are kept. "
                                         + VERSION)
                         .takes("MsgVpn{Endpoint}", "{'ingressEnabled':true,'egressEnabled':true}")
                         .object("MsgVpn{Endpoint}")
                         .versioned()
                         .refuses(ErrorCode.NOT_ALLOWED, ErrorCode.INVALID_SELECTOR, ErrorCode.NOT_SUPPORTED),
-                Description.of("ConfigEndpoints.change", "Changes the settings given. " + VERSION)
+                Description.of("ConfigEndpoints.change", "Updates the given settings. " + VERSION)
                         .takes("MsgVpn{Endpoint}", "{'maxBindCount':20}")
                         .object("MsgVpn{Endpoint}")
                         .versioned()
@@ -76,7 +78,8 @@ final class ManagementOperations {
                         .object("MsgVpn{Endpoint}Subscription"),
                 Description.of(
                                 "Subscriptions.create",
-                                "Subscribes a {endpoint} to a topic filter. A topic endpoint has one.")
+                                "Subscribes a {endpoint} to a topic filter. A topic endpoint can have "
+                                        + "only one subscription.")
                         .takes("MsgVpn{Endpoint}Subscription", "{'subscriptionTopic':'orders/eu/>'}")
                         .object("MsgVpn{Endpoint}Subscription")
                         .refuses(
@@ -91,9 +94,9 @@ final class ManagementOperations {
                         .takes("MsgVpn{Endpoint}Subscription", EMPTY)
                         .object("MsgVpn{Endpoint}Subscription")
                         .refuses(ErrorCode.INVALID_TOPIC, ErrorCode.NOT_ALLOWED, ErrorCode.SUBSCRIPTION_LIMIT),
-                Description.of("Subscriptions.delete", "Ends a subscription; the messages that it brought stay.")
+                Description.of("Subscriptions.delete", "Deletes a subscription. Messages already on the endpoint are kept.")
                         .refuses(ErrorCode.INVALID_TOPIC),
-                Description.of("ConfigReplayLogs.list", "The VPN's replay log, of which there is one at most.")
+                Description.of("ConfigReplayLogs.list", "Lists the VPN's replay log, if it has one.")
                         .list("MsgVpnReplayLog"),
                 Description.of("ConfigReplayLogs.read", "The replay log's settings.")
                         .object("MsgVpnReplayLog")
@@ -106,26 +109,26 @@ final class ManagementOperations {
                         .refuses(ErrorCode.ALREADY_EXISTS, ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED),
                 Description.of(
                                 "ConfigReplayLogs.replace",
-                                "Replaces the replay log's settings, or creates it; what is not given takes its default. "
+                                "Creates or replaces the replay log. Omitted settings get their defaults. "
                                         + VERSION)
                         .takes("MsgVpnReplayLog", "{'ingressEnabled':true,'egressEnabled':true,'maxSpoolUsage':1000}")
                         .object("MsgVpnReplayLog")
                         .versioned()
                         .refuses(ErrorCode.NOT_ALLOWED),
-                Description.of("ConfigReplayLogs.change", "Changes the settings given. " + VERSION)
+                Description.of("ConfigReplayLogs.change", "Updates the given settings. " + VERSION)
                         .takes("MsgVpnReplayLog", "{'topicFilterEnabled':true}")
                         .object("MsgVpnReplayLog")
                         .versioned()
                         .refuses(ErrorCode.NOT_ALLOWED),
                 Description.of("ConfigReplayLogs.delete", "Deletes the replay log with the messages in it.")
                         .versioned(),
-                Description.of("ReplayLogFilters.list", "What the replay log's topic filter lets in.")
+                Description.of("ReplayLogFilters.list", "Lists the subscriptions of the replay log's topic filter.")
                         .list("MsgVpnReplayLogTopicFilterSubscription"),
                 Description.of("ReplayLogFilters.read", "A subscription or exception of the replay log's topic filter.")
                         .object("MsgVpnReplayLogTopicFilterSubscription"),
                 Description.of(
                                 "ReplayLogFilters.create",
-                                "Adds a subscription, or with ! before it an exception, to the topic filter.")
+                                "Adds a subscription to the topic filter. A leading ! makes it an exception.")
                         .takes("MsgVpnReplayLogTopicFilterSubscription", "{'topicFilterSubscription':'orders/>'}")
                         .object("MsgVpnReplayLogTopicFilterSubscription")
                         .refuses(
@@ -135,120 +138,125 @@ final class ManagementOperations {
                                 ErrorCode.SUBSCRIPTION_LIMIT),
                 Description.of(
                                 "ReplayLogFilters.createIfAbsent",
-                                "Adds a subscription or exception if it is not there yet.")
+                                "Adds a subscription or exception unless it exists.")
                         .takes("MsgVpnReplayLogTopicFilterSubscription", EMPTY)
                         .object("MsgVpnReplayLogTopicFilterSubscription")
                         .refuses(ErrorCode.INVALID_TOPIC, ErrorCode.SUBSCRIPTION_LIMIT),
-                Description.of("ReplayLogFilters.delete", "Takes a subscription or exception away.")
+                Description.of("ReplayLogFilters.delete", "Deletes a subscription or exception.")
                         .refuses(ErrorCode.INVALID_TOPIC),
-                Description.of("ConfigObjects.list", "The {objects} of a VPN, in the order of names.")
+                Description.of("ConfigObjects.list", "Lists a VPN's {objects} by name.")
                         .list("{Monitor}MsgVpn{Object}"),
-                Description.of("ConfigObjects.read", "A {object}.")
+                Description.of("ConfigObjects.read", "Returns the {object}.")
                         .object("{Monitor}MsgVpn{Object}")
                         .versioned(),
-                Description.of("ConfigObjects.create", "Creates a {object}; what is not given takes its default.")
+                Description.of("ConfigObjects.create", "Creates the {object}. Omitted settings get their defaults.")
                         .takes("MsgVpn{Object}", "{'{attribute}':'{example}'}")
                         .object("MsgVpn{Object}")
                         .refuses(ErrorCode.ALREADY_EXISTS, ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED),
                 Description.of(
                                 "ConfigObjects.replace",
-                                "Replaces a {object}, or creates it; what is not given takes its default. " + VERSION)
+                                "Creates or replaces the {object}. Omitted settings get their defaults. " + VERSION)
                         .takes("MsgVpn{Object}", EMPTY)
                         .object("MsgVpn{Object}")
                         .versioned()
                         .refuses(ErrorCode.NOT_ALLOWED),
-                Description.of("ConfigObjects.change", "Changes what is given of a {object}. " + VERSION)
+                Description.of("ConfigObjects.change", "Updates the given settings of the {object}. " + VERSION)
                         .takes("MsgVpn{Object}", EMPTY)
                         .object("MsgVpn{Object}")
                         .versioned()
                         .refuses(ErrorCode.NOT_ALLOWED),
-                Description.of("ConfigObjects.delete", "Deletes a {object} and what belongs to it.")
+                Description.of("ConfigObjects.delete", "Deletes the {object} and its child objects.")
                         .versioned()
                         .refuses(ErrorCode.NOT_ALLOWED),
-                Description.of("ConfigObjects.listOwned", "The {objects} of an ACL profile, in the order of names.")
+                Description.of("ConfigObjects.listOwned", "Lists an ACL profile's {objects} by name.")
                         .list("MsgVpnAclProfile{Object}"),
-                Description.of("ConfigObjects.readOwned", "A {object}.")
+                Description.of("ConfigObjects.readOwned", "Returns the {object}.")
                         .object("MsgVpnAclProfile{Object}")
                         .versioned(),
-                Description.of("ConfigObjects.createOwned", "Creates a {object}; what is not given takes its default.")
+                Description.of("ConfigObjects.createOwned", "Creates the {object}. Omitted settings get their defaults.")
                         .takes("MsgVpnAclProfile{Object}", "{'{attribute}':'{example}'}")
                         .object("MsgVpnAclProfile{Object}")
                         .refuses(ErrorCode.ALREADY_EXISTS, ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED),
                 Description.of(
                                 "ConfigObjects.replaceOwned",
-                                "Replaces a {object}, or creates it; what is not given takes its default. " + VERSION)
+                                "Creates or replaces the {object}. Omitted settings get their defaults. " + VERSION)
                         .takes("MsgVpnAclProfile{Object}", EMPTY)
                         .object("MsgVpnAclProfile{Object}")
                         .versioned()
                         .refuses(ErrorCode.NOT_ALLOWED),
-                Description.of("ConfigObjects.deleteOwned", "Deletes a {object} and what belongs to it.")
+                Description.of("ConfigObjects.deleteOwned", "Deletes the {object} and its child objects.")
                         .versioned()
                         .refuses(ErrorCode.NOT_ALLOWED),
                 Description.of(
                                 "DeliveryPointParts.list",
-                                "The {objects} of a REST delivery point, in the order of names.")
+                                "Lists a REST delivery point's {objects} by name.")
                         .list("{Monitor}MsgVpnRestDeliveryPoint{Object}"),
-                Description.of("DeliveryPointParts.read", "A {object}.")
+                Description.of("DeliveryPointParts.read", "Returns the {object}.")
                         .object("{Monitor}MsgVpnRestDeliveryPoint{Object}")
                         .versioned(),
-                Description.of("DeliveryPointParts.create", "Creates a {object}; what is not given takes its default.")
+                Description.of("DeliveryPointParts.create", "Creates the {object}. Omitted settings get their defaults.")
                         .takes("MsgVpnRestDeliveryPoint{Object}", "{'{attribute}':'{example}'}")
                         .object("MsgVpnRestDeliveryPoint{Object}")
                         .refuses(ErrorCode.ALREADY_EXISTS, ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_SUPPORTED),
                 Description.of(
                                 "DeliveryPointParts.replace",
-                                "Replaces a {object}, or creates it; what is not given takes its default, but secrets stay. "
+                                "Creates or replaces the {object}. Omitted settings get their defaults, "
+                                        + "but secrets are kept. "
                                         + VERSION)
                         .takes("MsgVpnRestDeliveryPoint{Object}", EMPTY)
                         .object("MsgVpnRestDeliveryPoint{Object}")
                         .versioned()
                         .refuses(ErrorCode.NOT_SUPPORTED),
-                Description.of("DeliveryPointParts.change", "Changes what is given of a {object}. " + VERSION)
+                Description.of("DeliveryPointParts.change", "Updates the given settings of the {object}. " + VERSION)
                         .takes("MsgVpnRestDeliveryPoint{Object}", EMPTY)
                         .object("MsgVpnRestDeliveryPoint{Object}")
                         .versioned()
                         .refuses(ErrorCode.NOT_SUPPORTED),
                 Description.of(
                                 "DeliveryPointParts.delete",
-                                "Deletes a {object}; what is being posted is still settled.")
+                                "Deletes the {object}. Requests in progress finish first.")
                         .versioned(),
-                Description.of("MonitorVpns.list", "The VPNs and their figures.")
+                Description.of("MonitorVpns.list", "Lists the VPNs and their statistics.")
                         .list("MonitorMsgVpn"),
-                Description.of("MonitorVpns.read", "A VPN's figures.").object("MonitorMsgVpn"),
-                Description.of("MonitorEndpoints.list", "The {endpoints} of a VPN with their figures and replays.")
+                Description.of("MonitorVpns.read", "A VPN's statistics.").object("MonitorMsgVpn"),
+                Description.of("MonitorEndpoints.list", "Lists a VPN's {endpoints} with their statistics and replay state.")
                         .list("MonitorMsgVpn{Endpoint}"),
-                Description.of("MonitorEndpoints.read", "A {endpoint}'s figures and its replay.")
+                Description.of("MonitorEndpoints.read", "A {endpoint}'s statistics and replay state.")
                         .object("MonitorMsgVpn{Endpoint}"),
-                Description.of("Messages.list", "The messages on a {endpoint}, in the order of their ids.")
+                Description.of("Messages.list", "Lists the messages on a {endpoint} by id.")
                         .list("MonitorMsgVpn{Endpoint}Msg"),
                 Description.of("Messages.read", "A message on a {endpoint}.").object("MonitorMsgVpn{Endpoint}Msg"),
-                Description.of("MonitorReplayLogs.list", "The VPN's replay log with its figures.")
+                Description.of("MonitorReplayLogs.list", "Lists the VPN's replay log with its statistics.")
                         .list("MonitorMsgVpnReplayLog"),
-                Description.of("MonitorReplayLogs.read", "The replay log's figures.")
+                Description.of("MonitorReplayLogs.read", "The replay log's statistics.")
                         .object("MonitorMsgVpnReplayLog"),
                 Description.of(
                                 "LoggedMessages.list",
-                                "The messages in the replay log; payloads for those alone who may browse. With where there is no count.")
+                                "Lists the logged messages. Payloads require the admin or browse role. A "
+                                        + "filtered list has no count.")
                         .with(
                                 List.of(
                                         Parameters.query(
                                                 "order",
                                                 Parameters.words("asc", "asc", "desc"),
-                                                "In which order of their ids."),
+                                                "Sort order by message id."),
                                         Parameters.query(
                                                 "fromTime",
                                                 Parameters.text(),
-                                                "The first page begins with what was taken in then: unix seconds, a text with an offset, or so long ago (-PT20M)."),
+                                                "Start time of the first page: Unix seconds, an ISO 8601 "
+                                                        + "time with an offset, or a negative duration (-PT20M)."),
                                         Parameters.query(
                                                 "fromMsg",
                                                 Parameters.text(),
-                                                "The first page begins with this replicationGroupMsgId, which need not be in the log any more.")))
+                                                "The replicationGroupMsgId at which the first page "
+                                                        + "starts. It may already be trimmed.")))
                         .list("MonitorMsgVpnReplayLogMsg"),
                 Description.of("LoggedMessages.read", "A message in the replay log.")
                         .object("MonitorMsgVpnReplayLogMsg"),
                 Description.of(
                                 "Snapshots.list",
-                                "The snapshots of subjects, in the order of these; payloads for those alone who may browse. With where there is no count.")
+                                "Lists the snapshots by subject. Payloads require the admin or browse "
+                                        + "role. A filtered list has no count.")
                         .list("MonitorMsgVpnSnapshot"),
                 Description.of("Snapshots.read", "The snapshot of a subject.")
                         .object("MonitorMsgVpnSnapshot")
@@ -259,25 +267,25 @@ final class ManagementOperations {
                         .object("MonitorMsgVpnActivation"),
                 Description.of(
                                 "AlarmResource.list",
-                                "The alarms of a VPN on this server: those that hold, and the last that ended.")
+                                "Lists a VPN's active and recently cleared alarms on this server.")
                         .list("MonitorMsgVpnAlarm"),
                 Description.of(
                                 "ClientResource.list",
-                                "The clients of a VPN on this server, here now or lately, and what each has done.")
+                                "Lists a VPN's current and recent clients on this server, with their statistics.")
                         .list("MonitorMsgVpnClient"),
-                Description.of("ClientResource.read", "A client of a VPN on this server, and what it has done.")
+                Description.of("ClientResource.read", "A client's statistics on this server.")
                         .object("MonitorMsgVpnClient"),
-                Description.of("FlowResource.list", "The flows bound to a {endpoint}, in the order in which they were.")
+                Description.of("FlowResource.list", "Lists the flows of a {endpoint} in bind order.")
                         .list("MonitorMsgVpn{Endpoint}TxFlow"),
                 Description.of("FlowResource.read", "A flow bound to a {endpoint}.")
                         .object("MonitorMsgVpn{Endpoint}TxFlow"),
                 Description.of(
                                 "RejectionResource.ofVpn",
-                                "How many messages were refused to their publishers since the broker started, by reason.")
+                                "Counts rejected sends by reason since the broker started.")
                         .list("MonitorMsgVpnRejection"),
                 Description.of(
                                 "RejectionResource.ofClient",
-                                "How many messages were refused to a client since it was first seen, by reason.")
+                                "Counts a client's rejected sends by reason.")
                         .list("MonitorMsgVpnRejection"));
     }
 }

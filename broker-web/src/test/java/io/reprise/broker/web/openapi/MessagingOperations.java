@@ -28,26 +28,26 @@ final class MessagingOperations {
         return List.of(
                 Description.of(
                                 "PublishResource.toTopic",
-                                "Sends the body as a message to a topic; 200 means stored durably.")
+                                "Publishes the body to a topic. A persistent message is on disk before the response.")
                         .id("publishToTopic")
                         .with(messageHeaders())
                         .takesPayload("text/plain", "an order")
                         .plain(
                                 JSON,
                                 Fields.reference("Published"),
-                                "Stored, handed over (direct), or stored before.",
+                                "The message was stored, accepted as direct, or recognised as a duplicate.",
                                 "")
                         .refuses(nacks()),
                 Description.of(
                                 "PublishResource.toQueue",
-                                "Sends the body as a message to a queue; 200 means stored durably.")
+                                "Sends the body to a queue. A persistent message is on disk before the response.")
                         .id("publishToQueue")
                         .with(messageHeaders())
                         .takesPayload("text/plain", "an order")
                         .plain(
                                 JSON,
                                 Fields.reference("Published"),
-                                "Stored, handed over (direct), or stored before.",
+                                "The message was stored, accepted as direct, or recognised as a duplicate.",
                                 "")
                         .refuses(nacks()),
                 Description.of(
@@ -59,7 +59,7 @@ final class MessagingOperations {
                                 query(
                                         "closure",
                                         text(),
-                                        "A text of the publisher's own; the time of receipt without it."),
+                                        "Correlation text. The default is the time of receipt."),
                                 query(
                                         "retained",
                                         Parameters.flag(true),
@@ -67,44 +67,45 @@ final class MessagingOperations {
                                 query(
                                         "qos",
                                         words("guaranteed", "guaranteed", "standard"),
-                                        "Stored before the answer, or not.")))
+                                        "A guaranteed message is stored before the response; a standard "
+                                                + "one is best-effort.")))
                         .takesPayload("text/plain", "142")
                         .plain(
                                 JSON,
                                 Fields.reference("Produced"),
-                                "Published. A refusal of the message itself (403, 413, 503) has this form too.",
+                                "Published. A rejected message (403, 413, 503) gets a response of the same form.",
                                 "")
                         .roles(Roles.ADMIN, Roles.CLIENT)
                         .refuses(nacks()),
-                Description.of("ConsumeResource.consume", "What a subject holds now.")
+                Description.of("ConsumeResource.consume", "Returns a subject's snapshot, history or missed messages.")
                         .with(List.of(Parameters.subject()))
                         .with(Parameters.ofSubjects())
                         .with(List.of(
                                 query(
                                         "history",
                                         whole(0, Integer.MAX_VALUE, 0),
-                                        "So many of the newest messages, the oldest first; 0 is the snapshot."),
+                                        "Number of recent messages to return, oldest first. 0 returns the snapshot."),
                                 query(
                                         "epoch",
                                         Fields.whole(0, Long.MAX_VALUE),
-                                        "With seq: what came after that place."),
+                                        "With seq, the position to recover from."),
                                 query(
                                         "seq",
                                         Fields.whole(0, Long.MAX_VALUE),
-                                        "With epoch: what came after that place.")))
+                                        "With epoch, the position to recover from.")))
                         .plain(JSON, Fields.reference("SubjectContent"), "The messages.", "")
                         .refuses(ErrorCode.INVALID_TOPIC, ErrorCode.MESSAGE_TOO_BIG, ErrorCode.NOT_FOUND),
                 Description.of(
                                 "SnapshotResource.delete",
-                                "Deletes the snapshot of a subject, durably, whether there is one or not.")
+                                "Deletes a subject's snapshot, if it has one.")
                         .id("deleteSnapshot")
                         .with(List.of(Parameters.subject()))
                         .with(Parameters.ofSubjects())
                         .plain(
                                 JSON,
                                 Fields.of("Whether there was a snapshot.")
-                                        .text("subject", "As it was given.")
-                                        .flag("deleted", "Whether there was one.")
+                                        .text("subject", "As given in the request.")
+                                        .flag("deleted", "Whether a snapshot was deleted.")
                                         .schema(),
                                 "Deleted.",
                                 "")
@@ -113,18 +114,20 @@ final class MessagingOperations {
                         .plain("text/plain", new StringSchema(), "Prometheus text format 0.0.4.", ""),
                 Description.of(
                                 "HealthResource.live",
-                                "Whether the server answers; asks neither broker nor database. Open to everybody.")
+                                "Liveness check. It needs no authentication and does not query the broker"
+                                        + " or the database.")
                         .id("healthLive")
                         .plain(JSON, Fields.reference("Health"), "UP.", ""),
                 Description.of(
                                 "HealthResource.ready",
-                                "Whether the broker can work: adapter, database, a committer for each VPN. 503 if not.")
+                                "Readiness check of the adapter, the database and each VPN. Returns 503 "
+                                        + "if any is down.")
                         .id("healthReady")
-                        .plain(JSON, Fields.reference("Health"), "UP; the answer 503 has the same form.", ""),
+                        .plain(JSON, Fields.reference("Health"), "UP. A 503 response has the same form.", ""),
                 Description.of("HealthResource.all", "The same as ready.")
                         .id("health")
-                        .plain(JSON, Fields.reference("Health"), "UP; the answer 503 has the same form.", ""),
-                Description.of("OpenApiResource.document", "This document, for everybody who is authenticated.")
+                        .plain(JSON, Fields.reference("Health"), "UP. A 503 response has the same form.", ""),
+                Description.of("OpenApiResource.document", "Returns this document to any authenticated user.")
                         .id("openApiDocument")
                         .plain(JSON, new ObjectSchema(), "An OpenAPI 3 document.", ""));
     }
@@ -144,83 +147,83 @@ final class MessagingOperations {
                 header(
                         "Solace-Delivery-Mode",
                         words("Persistent", "Persistent", "Non-Persistent", "Direct"),
-                        "How much is promised; Direct is not acknowledged."),
-                header("Solace-Time-To-Live-In-ms", whole(0, Long.MAX_VALUE, 0), "Time to live; 0 is for ever."),
-                header("Solace-Priority", whole(0, 255, 4), "Above 9 is 9."),
+                        "The delivery mode. Direct messages are best-effort."),
+                header("Solace-Time-To-Live-In-ms", whole(0, Long.MAX_VALUE, 0), "Time to live; 0 means no limit."),
+                header("Solace-Priority", whole(0, 255, 4), "The priority. Values above 9 become 9."),
                 header("Solace-DMQ-Eligible", Parameters.flag(true), "Whether it may go to a dead message queue."),
                 header("Solace-Correlation-ID", text(), "JMSCorrelationID."),
-                header("Solace-Message-ID", text(), "JMSMessageID; made up without it."),
+                header("Solace-Message-ID", text(), "JMSMessageID. Generated if omitted."),
                 header(
                         "Solace-Timestamp",
                         Fields.whole(0, Long.MAX_VALUE),
-                        "JMSTimestamp, milliseconds; now without it."),
+                        "JMSTimestamp in milliseconds. The default is the current time."),
                 header("Solace-Reply-To-Destination", text(), "/TOPIC/… or /QUEUE/…, not encoded."),
-                header("Reprise-Publisher-Id", text(), "Who sends, with Reprise-Publisher-Sequence."),
+                header("Reprise-Publisher-Id", text(), "The publisher id. Requires Reprise-Publisher-Sequence."),
                 header(
                         "Reprise-Publisher-Sequence",
                         Fields.whole(0, Long.MAX_VALUE),
-                        "The sender's own number of the message: the same one sent again is acknowledged and dropped."));
+                        "The publisher's sequence number. A duplicate is confirmed but not stored again."));
     }
 
     static Map<String, Schema<?>> schemas() {
         Map<String, Schema<?>> schemas = new LinkedHashMap<>();
         schemas.put(
                 "Published",
-                Fields.of("What became of a message: one of the three.")
+                Fields.of("The result of a send. Exactly one field is present.")
                         .number("msgId", "The id under which it is stored.")
-                        .flag("direct", "It was handed over.")
-                        .flag("duplicate", "It was stored before, by its publisher sequence.")
+                        .flag("direct", "The message was accepted as direct.")
+                        .flag("duplicate", "This publisher sequence was already stored.")
                         .schema());
         schemas.put(
                 "Produced",
-                Fields.of("What became of a message on a subject.")
-                        .text("subject", "As it was given.")
-                        .text("closure", "The message's.")
-                        .oneOf("status", "OK, or why not.", "OK", "FAILED", "DENY", "MESSAGE_SIZE_LIMIT_EXCEEDED")
+                Fields.of("The result of publishing to a subject.")
+                        .text("subject", "As given in the request.")
+                        .text("closure", "The message's closure.")
+                        .oneOf("status", "OK, or the kind of failure.", "OK", "FAILED", "DENY", "MESSAGE_SIZE_LIMIT_EXCEEDED")
                         .text("code", "The error's code, if it is not OK.")
-                        .text("detail", "Why, if it is not OK.")
+                        .text("detail", "A description of the failure.")
                         .schema());
         schemas.put("SubjectMessage", subjectMessage());
         schemas.put(
                 "SubjectContent",
-                Fields.of("What a subject holds.")
-                        .text("subject", "As it was given.")
+                Fields.of("A subject's messages.")
+                        .text("subject", "As given in the request.")
                         .list("messages", "SubjectMessage", "The oldest first.")
-                        .oneOf("status", "How the recovery went that was asked for.", "DATA_SYNC", "DATA_RESYNC")
+                        .oneOf("status", "The result of the requested recovery.", "DATA_SYNC", "DATA_RESYNC")
                         .schema());
         schemas.put(
                 "HealthCheck",
-                Fields.of("A part of the broker.")
+                Fields.of("The health of one component.")
                         .text("name", "E.g. database.")
-                        .oneOf("status", "Whether it works.", "UP", "DOWN")
+                        .oneOf("status", "The component's status.", "UP", "DOWN")
                         .add(
                                 "data",
                                 new ObjectSchema().additionalProperties(new StringSchema()),
-                                "What it says of itself.")
+                                "Details reported by the component.")
                         .schema());
         schemas.put(
                 "Health",
-                Fields.of("How the broker fares.")
-                        .oneOf("status", "UP if every part is.", "UP", "DOWN")
-                        .list("checks", "HealthCheck", "Its parts.")
+                Fields.of("The broker's health.")
+                        .oneOf("status", "UP if every component is up.", "UP", "DOWN")
+                        .list("checks", "HealthCheck", "The component checks.")
                         .schema());
         return schemas;
     }
 
     private static Schema<?> subjectMessage() {
         return Fields.of("A message of a subject.")
-                .oneOf("message_type", "What it is here.", "UPDATE", "SNAPSHOT", "RECOVERED", "HISTORICAL")
+                .oneOf("message_type", "The message type.", "UPDATE", "SNAPSHOT", "RECOVERED", "HISTORICAL")
                 .text("content", "The text, or bytes in Base64.")
-                .oneOf("encoding", "There if the content is in Base64.", "base64")
-                .text("content_type", "If the message has one.")
-                .text("body_kind", "Of a Jakarta Messaging map, stream or object.")
-                .text("closure", "The publisher's, or the time of receipt in milliseconds.")
+                .oneOf("encoding", "Present if the content is Base64.", "base64")
+                .text("content_type", "The content type, if any.")
+                .text("body_kind", "Present for a map, stream or object message.")
+                .text("closure", "The publisher's correlation text, or the time of receipt in milliseconds.")
                 .flag("retained", "As published.")
                 .flag("compressed", "Always false.")
-                .number("epoch", "Its place.")
-                .number("seq", "Its place, consecutive within an epoch.")
-                .number("head_epoch", "The newest place of the subject, if it is another.")
-                .number("head_seq", "The newest place of the subject, if it is another.")
+                .number("epoch", "The epoch of the subject's sequence.")
+                .number("seq", "The sequence number, consecutive within an epoch.")
+                .number("head_epoch", "The subject's latest position, if it differs from the message's.")
+                .number("head_seq", "The subject's latest position, if it differs from the message's.")
                 .oneOf("qos", "As published.", "GUARANTEED", "STANDARD")
                 .number("discarded_before", "In streams: how many standard messages were lost before it.")
                 .schema();

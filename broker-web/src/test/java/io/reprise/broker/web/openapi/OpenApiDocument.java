@@ -87,8 +87,9 @@ final class OpenApiDocument {
                                 .title("Reprise")
                                 .version("0.1")
                                 .description(
-                                        "Management in the shape of SEMP v2, sending and receiving over HTTP, metrics, health. The"
-                                                + " rules are in docs/management-api.md, docs/http-messaging.md and docs/live-http.md; who may do what is under x-roles."))
+                                        "Management modelled on SEMP v2, messaging, metrics and health "
+                                                + "checks. See the manual at docs/README.md. Each operation lists "
+                                                + "its roles under x-roles."))
                 .servers(List.of(new Server().url("/reprise")))
                 .security(List.of(
                         new SecurityRequirement().addList("basic"), new SecurityRequirement().addList("bearer")))

@@ -157,7 +157,7 @@ final class OperationDocument {
         ApiResponses responses = new ApiResponses();
         responses.addApiResponse(String.valueOf(description.status()), answer());
         if (method.isConditional() && method.verb().equals("GET")) {
-            responses.addApiResponse("304", new ApiResponse().description("If-None-Match names what there is."));
+            responses.addApiResponse("304", new ApiResponse().description("Not modified."));
         }
         responses.putAll(Responses.refusals(refusals()));
         return responses;

@@ -61,18 +61,18 @@ final class Parameters {
         return query(
                 "select",
                 text(),
-                "Which attributes the answer has: names joined by commas; * stands for any characters, a leading - leaves out.");
+                "Comma-separated attributes to return. * matches any text, and a leading - excludes.");
     }
 
     static List<Parameter> ofLists() {
         return List.of(
-                query("count", whole(1, 100, 10), "How many objects a page has at most."),
-                query("cursor", text(), "Where the page begins: from meta.paging.cursorQuery of the page before."),
+                query("count", whole(1, 100, 10), "Maximum page size."),
+                query("cursor", text(), "The previous page's meta.paging.cursorQuery."),
                 query(
                         "where",
                         text(),
-                        "Comparisons joined by commas, all of which must hold: an attribute, one of == != < > <= >=, a value; in"
-                                + " texts * stands for any characters."),
+                        "Comma-separated comparisons that must all hold, using == != < > <= or >=. In "
+                                + "strings, * matches any text."),
                 select());
     }
 
@@ -82,29 +82,29 @@ final class Parameters {
      * @param versioned whether the object has an {@code ETag}
      */
     static List<Parameter> conditions(String verb, boolean versioned) {
-        String meant = verb.equals("GET") ? "that is asked for" : "that is meant";
-        String known = verb.equals("GET") ? "304 if it is still one of these" : "refused (412) if it is one of these";
-        String creates = verb.equals("PUT") ? " With * an object is created only, not replaced." : "";
+        String meant = verb.equals("GET") ? "to read" : "to change";
+        String known = verb.equals("GET") ? "a match returns 304" : "a match returns 412";
+        String creates = verb.equals("PUT") ? " Use * to create an object without replacing one." : "";
         return List.of(
                 header(
                         "If-Match",
                         text(),
                         versioned
-                                ? "ETags of the version " + meant + ", or * for any; refused (412) if it is another."
-                                : "* alone is true: it exists and has no ETag; refused (412) otherwise."),
+                                ? "ETags of the version " + meant + ", or * for any. A mismatch returns 412."
+                                : "This object has no ETag, so only * matches. A mismatch returns 412."),
                 header(
                         "If-None-Match",
                         text(),
                         versioned
                                 ? "ETags of versions, or * for any: " + known + "." + creates
-                                : "* for that it does not exist; of ETags it has none." + creates));
+                                : "This object has no ETag. * requires that it does not exist." + creates));
     }
 
     /** Of the paths under /rest about subjects. */
     static List<Parameter> ofSubjects() {
         return List.of(
                 query("vpn", text("default"), "The VPN."),
-                query("token", text(), "A bearer credential, for those who can't set a header."));
+                query("token", text(), "A bearer token, for clients that cannot set headers."));
     }
 
     static Parameter subject() {

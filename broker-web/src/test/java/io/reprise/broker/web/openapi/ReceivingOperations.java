@@ -23,7 +23,7 @@ final class ReceivingOperations {
 
     static List<Description> all() {
         return List.of(
-                Description.of("ConsumerResource.create", "Makes a consumer of the {endpoint}.")
+                Description.of("ConsumerResource.create", "Creates a consumer on the {endpoint}.")
                         .id("create{Endpoint}Consumer")
                         .takes("ConsumerOptions", "{'prefetch':5,'idleTimeout':'PT30S'}")
                         .status(201)
@@ -37,13 +37,13 @@ final class ReceivingOperations {
                                 ErrorCode.MAX_BIND_COUNT_REACHED,
                                 ErrorCode.TOO_MANY_CONSUMERS,
                                 ErrorCode.VPN_STARTING),
-                Description.of("ConsumerResource.delete", "Deletes a consumer; what it has not settled returns.")
+                Description.of("ConsumerResource.delete", "Deletes a consumer and returns its unsettled messages to the endpoint.")
                         .id("delete{Endpoint}Consumer")
                         .status(204)
                         .refuses(ErrorCode.INVALID_PARAMETER),
                 Description.of(
                                 "ConsumerResource.receive",
-                                "Receives messages as soon as there is one, or none when the wait is over.")
+                                "Waits for messages. Returns an empty list on timeout.")
                         .id("receiveFrom{Endpoint}")
                         .takes("ReceiveOrder", "{'max':10,'wait':'PT20S'}")
                         .plain(JSON, Fields.reference("ReceivedMessages"), "The messages.", "")
@@ -54,14 +54,14 @@ final class ReceivingOperations {
                                 ErrorCode.CONSUMER_ENDED,
                                 ErrorCode.DATABASE_UNAVAILABLE,
                                 ErrorCode.OUTCOME_UNKNOWN),
-                Description.of("ConsumerResource.unsettled", "What a consumer has received and not settled.")
+                Description.of("ConsumerResource.unsettled", "Lists a consumer's unsettled messages.")
                         .id("get{Endpoint}ConsumerMessages")
                         .plain(JSON, Fields.reference("ReceivedMessages"), "The messages.", "")
                         .refuses(ErrorCode.INVALID_PARAMETER),
-                Description.of("ConsumerResource.settle", "Accepts, releases or rejects messages by their tokens.")
+                Description.of("ConsumerResource.settle", "Accepts, releases, fails or rejects messages by their tokens.")
                         .id("settle{Endpoint}Messages")
                         .takes("SettleOrder", "{'accept':['1','2'],'reject':['3']}")
-                        .plain(JSON, Fields.reference("Settlements"), "What became of each.", "")
+                        .plain(JSON, Fields.reference("Settlements"), "The result for each token.", "")
                         .refuses(
                                 ErrorCode.INVALID_PARAMETER,
                                 ErrorCode.MISSING_PARAMETER,
@@ -77,15 +77,15 @@ final class ReceivingOperations {
         schemas.put(
                 "HttpConsumer",
                 Fields.of("A consumer.")
-                        .text("consumerId", "Names it; for its maker alone.")
-                        .flag("active", "Whether it gets messages; on an exclusive endpoint others stand by.")
-                        .text("idleTimeout", "It ends when it is not called for so long, e.g. PT1M.")
+                        .text("consumerId", "The consumer's id. Only the user who created it can use it.")
+                        .flag("active", "False while the consumer stands by on an exclusive endpoint.")
+                        .text("idleTimeout", "Idle time after which the consumer is closed, such as PT1M.")
                         .schema());
         schemas.put(
                 "ReceiveOrder",
-                Fields.of("How much is to be received.")
-                        .number("max", "Messages at most; 1 without it.", 1, 1_000)
-                        .text("wait", "How long for the first one, PT0S to PT5M; PT20S without it.")
+                Fields.of("Options for receiving.")
+                        .number("max", "Maximum number of messages. The default is 1.", 1, 1_000)
+                        .text("wait", "How long to wait for the first message, PT0S to PT5M. The default is PT20S.")
                         .schema());
         schemas.put(
                 "ReceivedMessages",
@@ -95,15 +95,15 @@ final class ReceivingOperations {
         schemas.put("ReceivedMessage", message());
         schemas.put(
                 "SettleOrder",
-                Fields.of("What is to become of messages.")
-                        .add("accept", tokens(), "These are acknowledged, durably, together.")
-                        .add("release", tokens(), "These return uncounted.")
-                        .add("fail", tokens(), "These have failed: counted, and dead-lettered after the last attempt.")
-                        .add("reject", tokens(), "No attempt at these would succeed: they are dead-lettered now.")
+                Fields.of("The tokens to settle, by outcome.")
+                        .add("accept", tokens(), "Messages to acknowledge atomically.")
+                        .add("release", tokens(), "Messages to return without counting an attempt.")
+                        .add("fail", tokens(), "Messages whose attempt failed. The redelivery delay and limit apply.")
+                        .add("reject", tokens(), "Messages to dead-letter immediately.")
                         .schema());
         schemas.put(
                 "Settlements",
-                Fields.of("What became of messages.")
+                Fields.of("The results of a settlement.")
                         .add(
                                 "settlements",
                                 new ObjectSchema()
@@ -126,10 +126,10 @@ final class ReceivingOperations {
     }
 
     private static Schema<?> options() {
-        Fields options = Fields.of("What a consumer is to be like; what is left out is as the endpoint says.")
-                .text("clientName", "For people.")
-                .text("selector", "Which messages, as in Jakarta Messaging.")
-                .text("idleTimeout", "It ends when it is not called for so long, PT1S to PT1H; PT1M without it.")
+        Fields options = Fields.of("Consumer options. Omitted settings are inherited from the endpoint.")
+                .text("clientName", "A display name.")
+                .text("selector", "A Jakarta Messaging selector.")
+                .text("idleTimeout", "Idle time after which the consumer is closed, PT1S to PT1H. The default is PT1M.")
                 .add(name(EndpointAttributes.PREFETCH), new Schema<>(), EndpointAttributes.PREFETCH.text())
                 .add(
                         name(EndpointAttributes.REDELIVERY_DELAY_ENABLED),
@@ -150,15 +150,15 @@ final class ReceivingOperations {
     }
 
     private static Schema<?> message() {
-        return Fields.of("A message; what is not known of it is left out.")
-                .text("token", "By which it is settled.")
+        return Fields.of("A message. Fields without a value are omitted.")
+                .text("token", "Identifies the delivery for settlement.")
                 .number("msgId", "Its id in the VPN.")
-                .text("replicationGroupMsgId", "The same, valid everywhere.")
+                .text("replicationGroupMsgId", "The id that is the same on every endpoint and in the replay log.")
                 .number("deliveryCount", "1 at the first delivery.")
-                .flag("redelivered", "Whether there was an earlier one.")
-                .number("spooledTimeMillis", "When it was taken in.")
+                .flag("redelivered", "Whether the message was delivered before.")
+                .number("spooledTimeMillis", "When the broker received it.")
                 .number("expirationTimeMillis", "When it expires.")
-                .add("deadLetter", new ObjectSchema(), "On a dead message queue: how it died.")
+                .add("deadLetter", new ObjectSchema(), "The details of dead-lettering, on a dead message queue.")
                 .text("destination", "Where it was sent: /TOPIC/… or /QUEUE/….")
                 .oneOf("deliveryMode", "As sent.", "Direct", "Non-Persistent", "Persistent")
                 .number("priority", "As sent.", 0, 9)
@@ -166,23 +166,23 @@ final class ReceivingOperations {
                 .flag("retained", "As sent.")
                 .number("timestampMillis", "When it was sent.")
                 .number("timeToLiveMillis", "As sent.")
-                .number("deliveryTimeMillis", "Not delivered before.")
+                .number("deliveryTimeMillis", "The earliest delivery time.")
                 .text("messageId", "JMSMessageID.")
                 .text("correlationId", "JMSCorrelationID.")
                 .text("replyTo", "/TOPIC/… or /QUEUE/….")
                 .text("type", "JMSType.")
                 .text("contentType", "The type of its body.")
-                .text("closure", "The publisher's.")
-                .text("publisherId", "Who sent it, with its own number.")
-                .number("publisherSequence", "The sender's own number.")
+                .text("closure", "The publisher's correlation text.")
+                .text("publisherId", "The publisher id.")
+                .number("publisherSequence", "The publisher's sequence number.")
                 .add("properties", new ObjectSchema(), "User properties by name.")
-                .oneOf("bodyKind", "What the body is.", "none", "text", "bytes", "map", "stream", "object")
-                .add("body", new Schema<>(), "Text, an object of a map, a list of a stream, or Base64.")
-                .oneOf("encoding", "There if the body is in Base64.", "base64")
+                .oneOf("bodyKind", "The kind of body.", "none", "text", "bytes", "map", "stream", "object")
+                .add("body", new Schema<>(), "Text, an object for a map, a list for a stream, or Base64.")
+                .oneOf("encoding", "Present if the body is Base64.", "base64")
                 .add(
                         "cloudEvent",
                         new ObjectSchema(),
-                        "Of a CloudEvent, instead of a body: the event in structured mode.")
+                        "A CloudEvent in structured mode. It replaces the body.")
                 .schema();
     }
 }

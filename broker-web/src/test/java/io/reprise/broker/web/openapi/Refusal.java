@@ -59,7 +59,7 @@ record Refusal(int status, List<ErrorCode> codes, boolean semp) {
             response.addHeaderObject(
                     "Retry-After",
                     new Header()
-                            .description("After how many seconds it may go.")
+                            .description("Seconds to wait before retrying.")
                             .schema(Parameters.text()));
         }
         return response;

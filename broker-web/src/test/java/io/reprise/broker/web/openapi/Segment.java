@@ -8,7 +8,7 @@ import java.util.Arrays;
  */
 enum Segment {
     VPNS("msgVpns", "MsgVpn", "msgVpnName", "string", "The name of the VPN.", "default"),
-    QUEUES("queues", "Queue", "queueName", "string", "The name of the queue, a / in it as %2F.", "orders/eu"),
+    QUEUES("queues", "Queue", "queueName", "string", "The name of the queue. Encode / as %2F.", "orders/eu"),
     TOPIC_ENDPOINTS(
             "topicEndpoints",
             "TopicEndpoint",
@@ -21,23 +21,23 @@ enum Segment {
             "Subscription",
             "subscriptionTopic",
             "string",
-            "The topic filter, a / in it as %2F.",
+            "The topic filter. Encode / as %2F.",
             "orders/eu/>"),
-    MESSAGES("msgs", "Msg", "msgId", "integer", "The id of the message, as lists of messages show it.", "1"),
+    MESSAGES("msgs", "Msg", "msgId", "integer", "The message's msgId.", "1"),
     REPLAY_LOGS("replayLogs", "ReplayLog", "replayLogName", "string", "The name of the replay log.", "all"),
     TOPIC_FILTERS(
             "topicFilterSubscriptions",
             "TopicFilterSubscription",
             "topicFilterSubscription",
             "string",
-            "The topic filter, a / in it as %2F; with ! before it an exception.",
+            "The topic filter. Encode / as %2F. A leading ! makes it an exception.",
             "orders/>"),
     ACTIVATIONS(
             "activations", "Activation", "activationName", "string", "The name of the activation.", "shop.OrderBean#1"),
-    CLIENTS("clients", "Client", "clientName", "string", "The name of the client, a / in it as %2F.", "alice@10.0.0.7"),
+    CLIENTS("clients", "Client", "clientName", "string", "The name of the client. Encode / as %2F.", "alice@10.0.0.7"),
     FLOWS("txFlows", "TxFlow", "flowId", "integer", "The number of the flow on its endpoint.", "1"),
     REJECTIONS("rejections", "Rejection", "reason", "string", "Why messages were refused.", ""),
-    SNAPSHOTS("snapshots", "Snapshot", "subject", "string", "The subject, a / in it as %2F.", "prices/ACME"),
+    SNAPSHOTS("snapshots", "Snapshot", "subject", "string", "The subject. Encode / as %2F.", "prices/ACME"),
     ALARMS("alarms", "Alarm", "alarmName", "string", "The name of the alarm.", ""),
     ACL_PROFILES("aclProfiles", "AclProfile", "aclProfileName", "string", "The name of the ACL profile.", "sensors"),
     CLIENT_CONNECT_EXCEPTIONS(
@@ -45,21 +45,21 @@ enum Segment {
             "ClientConnectException",
             "clientConnectExceptionAddress",
             "string",
-            "The address or range, its / as %2F.",
+            "The address or range. Encode / as %2F.",
             "10.1.0.0/16"),
     PUBLISH_TOPIC_EXCEPTIONS(
             "publishTopicExceptions",
             "PublishTopicException",
             "publishTopicException",
             "string",
-            "Syntax and topic filter, a / in it as %2F: smf,orders%2F%3E.",
+            "The URL-encoded syntax and topic filter, such as smf,orders%2F%3E.",
             "smf,orders/>"),
     SUBSCRIBE_TOPIC_EXCEPTIONS(
             "subscribeTopicExceptions",
             "SubscribeTopicException",
             "subscribeTopicException",
             "string",
-            "Syntax and topic filter, a / in it as %2F: smf,orders%2F%3E.",
+            "The URL-encoded syntax and topic filter, such as smf,orders%2F%3E.",
             "smf,orders/>"),
     CLIENT_USERNAMES("clientUsernames", "ClientUsername", "clientUsername", "string", "The name of the user.", "alice"),
     REST_DELIVERY_POINTS(
@@ -76,10 +76,10 @@ enum Segment {
             "QueueBinding",
             "queueBindingName",
             "string",
-            "The name of the queue, a / in it as %2F.",
+            "The name of the queue. Encode / as %2F.",
             "orders/eu"),
     REST_VPN("v1", "", "msgVpnName", "string", "The name of the VPN.", "default"),
-    REST_QUEUE("QUEUE", "", "queueName", "string", "The name of the queue, a / in it as %2F.", "orders/eu"),
+    REST_QUEUE("QUEUE", "", "queueName", "string", "The name of the queue. Encode / as %2F.", "orders/eu"),
     REST_TOPIC_ENDPOINT(
             "TOPIC_ENDPOINT", "", "topicEndpointName", "string", "The name of the topic endpoint.", "audit"),
     REST_CONSUMERS(
@@ -87,14 +87,14 @@ enum Segment {
             "",
             "consumerId",
             "string",
-            "The id of the consumer, as its creation was answered.",
+            "The id returned when the consumer was created.",
             "kR3fPz0qWm4X7tYb9cVdLsA1"),
     REST_TOPIC(
             "TOPIC",
             "",
             "topic",
             "string",
-            "The topic as it is spelled; its levels may be separated by / or by %2F.",
+            "The topic. Levels may be separated by / or %2F.",
             "orders/eu/42");
 
     private final String segment;

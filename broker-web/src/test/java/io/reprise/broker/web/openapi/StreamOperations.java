@@ -40,21 +40,22 @@ final class StreamOperations {
         List<Parameter> parameters = new ArrayList<>();
         parameters.add(Parameters.subject()
                 .description(
-                        "A subject, or a filter (* one segment, > at the end all further ones); up to 100 times."));
+                        "A subject or filter (* matches one level, a final > all further levels). "
+                                + "Repeatable up to 100 times."));
         parameters.addAll(Parameters.ofSubjects());
         parameters.add(Parameters.query(
                 "history",
                 Parameters.whole(0, Integer.MAX_VALUE, 0),
-                "Begins with so many of the newest messages of each subject."));
+                "Number of recent messages of each subject to send first."));
         parameters.add(Parameters.query(
                 "conflate",
                 Parameters.whole(0, 3_600_000, 0),
-                "At most the newest message of a subject in each interval of so many milliseconds."));
+                "Conflation interval in milliseconds. Only each subject's newest message per interval is sent."));
         parameters.add(Parameters.header(
-                "Last-Event-ID", Parameters.text(), "Where a stream broke off: what was missed comes first."));
+                "Last-Event-ID", Parameters.text(), "The position to recover from. Missed messages are sent first."));
         Operation operation = operation(
                 "subscribe",
-                "A live stream of subjects as server-sent events, which does not end by itself.",
+                "Streams subjects as server-sent events.",
                 "First the snapshot (or history) of each subject, then the event LIVE, DATA_SYNC or DATA_RESYNC, then every later"
                         + " message. An event's name is the message's type; its data is a SubjectMessage with its subject; its id"
                         + " is what Last-Event-ID takes.",
@@ -76,7 +77,7 @@ final class StreamOperations {
                 .getResponses()
                 .addApiResponse(
                         "426",
-                        Responses.of("Without an upgrade.", "application/problem+json", Fields.reference("Problem")));
+                        Responses.of("The request is not a WebSocket upgrade.", "application/problem+json", Fields.reference("Problem")));
         return operation;
     }
 
