@@ -29,6 +29,7 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "java..",
+                    "javax.management..",
                     "javax.naming..",
                     "javax.security.auth..",
                     "javax.transaction.xa..",

@@ -5,6 +5,8 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.ra.artemis.ArtemisNames;
+import io.reprise.broker.ra.inbound.ResolvedDestination.Origin;
 import io.reprise.broker.ra.inbound.ResolvedDestination.Source;
 import io.reprise.broker.ra.jms.Destinations;
 import io.reprise.broker.ra.jms.ReplayWish;
@@ -36,7 +38,7 @@ public final class DestinationResolver {
     }
 
     /** A destination by name, of a kind that may not be known. */
-    private record Named(String name, @Nullable EndpointKind kind, boolean guessed) {}
+    private record Named(String name, @Nullable EndpointKind kind, Origin origin) {}
 
     /** Where an activation is at home. */
     private record Home(String vpnName, String clientId) {}
@@ -45,7 +47,7 @@ public final class DestinationResolver {
     ResolvedDestination resolve(ActivationSettings settings) throws InvalidPropertyException {
         Home home = home(settings.identity());
         ActivationSettings.Destination wanted = settings.destination();
-        Named found = wanted.lookedUp() ? lookedUp(wanted) : new Named(wanted.name(), wanted.kind(), false);
+        Named found = wanted.lookedUp() ? lookedUp(wanted) : new Named(wanted.name(), wanted.kind(), Origin.NAMED);
         EndpointKind kind = found.kind() == null ? EndpointKind.QUEUE : found.kind();
         refuseOptions(kind, found.name());
         refuseOptions(EndpointKind.TOPIC_ENDPOINT, wanted.name()); // a guess may have cut them off
@@ -98,7 +100,7 @@ public final class DestinationResolver {
 
     private static Named unbound(ActivationSettings.Destination wanted) {
         String name = wanted.name().substring(wanted.name().lastIndexOf('/') + 1);
-        return new Named(name, wanted.kind(), true);
+        return new Named(name, wanted.kind(), Origin.GUESSED);
     }
 
     /** Options are for an application's own consumers; a bean has properties for it. */
@@ -111,12 +113,13 @@ public final class DestinationResolver {
     }
 
     private static Named named(Object bound, String jndiName) throws InvalidPropertyException {
+        Origin origin = Destinations.isDeclared(bound) ? Origin.DECLARED : Origin.NAMED;
         try {
             if (bound instanceof Queue queue) {
-                return new Named(queue.getQueueName(), EndpointKind.QUEUE, false);
+                return new Named(queue.getQueueName(), EndpointKind.QUEUE, origin);
             }
             if (bound instanceof Topic topic) {
-                return new Named(topic.getTopicName(), EndpointKind.TOPIC_ENDPOINT, false);
+                return new Named(topic.getTopicName(), EndpointKind.TOPIC_ENDPOINT, origin);
             }
         } catch (JMSException e) {
             throw new InvalidPropertyException("destination = '" + jndiName + "': it does not tell its name", e);
@@ -138,7 +141,7 @@ public final class DestinationResolver {
                 wanted.filters(),
                 wanted.autoCreate(),
                 Source.ENDPOINT,
-                found.guessed());
+                found.origin());
     }
 
     private static void refuseOnQueue(boolean wanted, String what) throws InvalidPropertyException {
@@ -159,8 +162,8 @@ public final class DestinationResolver {
             throw new InvalidPropertyException(ReplayWish.FROM
                     + ": contradicts subscriptionDurability, which is NonDurable: a temporary endpoint has no replay");
         }
-        TopicFilter topic =
-                source == Source.LIVE ? TopicFilter.ofDirectSubscriber(found.name()) : TopicFilter.of(found.name());
+        String name = ArtemisNames.topic(found.name());
+        TopicFilter topic = source == Source.LIVE ? TopicFilter.ofDirectSubscriber(name) : TopicFilter.of(name);
         String endpoint = wanted.name().isEmpty() ? "" : SubscriptionEndpoint.nameOf(home.clientId(), wanted.name());
         return new ResolvedDestination(
                 home.vpnName(),
@@ -169,7 +172,7 @@ public final class DestinationResolver {
                 List.of(topic),
                 source == Source.ENDPOINT,
                 source,
-                found.guessed());
+                found.origin());
     }
 
     private static Source source(ActivationSettings settings) throws InvalidPropertyException {

@@ -62,7 +62,7 @@ final class EndpointBinding {
         MessageVpn vpn =
                 broker.vpn(destination.vpnName(), settings.identity().login().identity(broker));
         Flow flow = switch (destination.source()) {
-            case ENDPOINT -> new EndpointSetup(destination, settings, clientName).bind(vpn);
+            case ENDPOINT -> new EndpointSetup(vpn, destination, settings).bind(clientName);
             case TEMPORARY, SHARED_TEMPORARY -> temporary(vpn);
             case LIVE -> live(vpn);
         };
@@ -82,9 +82,9 @@ final class EndpointBinding {
         if (mine == null) {
             mine = vpn.createTemporary(
                     destination.source() == Source.TEMPORARY
-                            ? new TemporaryRequest.Subscription(destination.topic(), wanted.selector())
+                            ? new TemporaryRequest.Subscription(destination.topic(), wanted.selector(), destination.declared())
                             : new TemporaryRequest.SharedSubscription(
-                                    destination.endpointName(), destination.topic(), wanted.selector()));
+                                    destination.endpointName(), destination.topic(), wanted.selector(), destination.declared()));
             held = mine;
         }
         try {

@@ -13,8 +13,7 @@ import java.util.List;
  * @param subscriptions what it shall attract; the one topic of a topic endpoint
  * @param createdIfMissing whether it is created: a queue by {@code autoCreate}, a durable subscription always [JMS 3.1 §4.2.3]
  * @param source what messages come from
- * @param guessed whether nothing was bound to the name, which then is taken from its text: to be looked at again before binding, since
- *     an administered object may be bound after the bean is activated, as when the broker is replaced under it
+ * @param origin where the name comes from
  */
 public record ResolvedDestination(
         String vpnName,
@@ -23,7 +22,25 @@ public record ResolvedDestination(
         List<TopicFilter> subscriptions,
         boolean createdIfMissing,
         Source source,
-        boolean guessed) {
+        Origin origin) {
+
+    /** Where the name of a destination comes from. */
+    enum Origin {
+        /** A plain name, or one of this adapter's administered objects. */
+        NAMED,
+        /** Another provider's object, which the application server created from a declaration. */
+        DECLARED,
+        /** The last part of an unbound JNDI name. It is looked up again before each bind, because it may be bound later. */
+        GUESSED
+    }
+
+    boolean guessed() {
+        return origin == Origin.GUESSED;
+    }
+
+    boolean declared() {
+        return origin == Origin.DECLARED;
+    }
 
     /** What an activation's messages come from. */
     enum Source {

@@ -88,19 +88,22 @@ final class ConsumerBinding {
 
     private Flow temporary(JmsConsumerInfo info, DestinationOptions destination) {
         TopicFilter topic = TopicFilter.of(destination.name());
+        boolean standard = Destinations.isDeclared(info.getDestination());
         TemporaryRequest request = info.isShared()
                 ? new TemporaryRequest.SharedSubscription(
                         SubscriptionEndpoint.nameOf(explicitClientId(), info.getSubscriptionName()),
                         topic,
-                        selector(info))
-                : new TemporaryRequest.Subscription(topic, selector(info));
+                        selector(info),
+                        standard)
+                : new TemporaryRequest.Subscription(topic, selector(info), standard);
         return OwningFlow.bind(vpn, request, connection.getClientId());
     }
 
     private Flow subscription(JmsConsumerInfo info, DestinationOptions destination) {
         String endpoint = SubscriptionEndpoint.nameOf(explicitClientId(), info.getSubscriptionName());
         TopicFilter topic = TopicFilter.of(destination.name());
-        subscriptions.provide(endpoint, topic, selector(info), info.isShared());
+        subscriptions.provide(new DurableSubscriptions.Request(
+                endpoint, topic, selector(info), info.isShared(), Destinations.isDeclared(info.getDestination())));
         return bind(EndpointKind.TOPIC_ENDPOINT, endpoint, "", List.of(topic));
     }
 

@@ -3,9 +3,9 @@ package io.reprise.broker.ra.jms;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.ra.artemis.ArtemisNames;
 import org.apache.qpid.jms.JmsDestination;
 import org.apache.qpid.jms.JmsTemporaryDestination;
-import org.jspecify.annotations.Nullable;
 
 /** Destinations and the topics they stand for: a queue is its network topic [spec 1.2]. */
 public final class Destinations {
@@ -39,16 +39,26 @@ public final class Destinations {
                 : new RepriseTopic(topic.text());
     }
 
-    /** The same destination as one of ours, so that a message's destinations are equal to those it was sent with. */
-    static @Nullable JmsDestination ours(@Nullable JmsDestination destination) {
-        if (destination == null
-                || destination instanceof RepriseQueue
+    /** Whether a destination stands for one that is declared in the application server. */
+    public static boolean isDeclared(Object destination) {
+        if (destination instanceof RepriseQueue queue) {
+            return queue.isDeclared();
+        }
+        return destination instanceof RepriseTopic topic ? topic.isDeclared() : !(destination instanceof JmsDestination);
+    }
+
+    /**
+     * The same destination as one of ours, so that a message's destinations are equal to those it was sent with. The library's plain
+     * queue and topic classes result only from converting another provider's objects.
+     */
+    static JmsDestination ours(JmsDestination destination) {
+        if (destination instanceof RepriseQueue
                 || destination instanceof RepriseTopic
                 || destination instanceof JmsTemporaryDestination) {
             return destination;
         }
         return destination.isQueue()
-                ? new RepriseQueue(destination.getAddress())
-                : new RepriseTopic(destination.getAddress());
+                ? RepriseQueue.declared(destination.getAddress())
+                : RepriseTopic.declared(ArtemisNames.topic(destination.getAddress()));
     }
 }

@@ -9,6 +9,8 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.topic.TopicFilter;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,34 +19,53 @@ import java.util.Optional;
  * with another selector,
  * deleted by unsubscribing [JMS 3.1 §8.3.3]. An administrator's endpoint of the right name serves as well. Thread-safe.
  */
-final class DurableSubscriptions {
-    private static final long SHARED_BIND_COUNT = 1_000;
+public final class DurableSubscriptions {
+    private static final Logger LOG = System.getLogger(DurableSubscriptions.class.getName());
 
     private final EndpointAdministration endpoints;
 
-    DurableSubscriptions(EndpointAdministration endpoints) {
+    public DurableSubscriptions(EndpointAdministration endpoints) {
         this.endpoints = endpoints;
     }
 
     /**
-     * Sees to it that the subscription's endpoint exists, attracts {@code filter} and keeps what the selector wants.
+     * The subscription that a consumer or bean asks for.
      *
-     * @param selector empty for all
+     * @param selector empty for all messages
+     * @param standard whether a new endpoint gets the Jakarta Messaging defaults
      */
-    void provide(String endpointName, TopicFilter filter, String selector, boolean shared) {
-        Optional<EndpointView> existing = find(endpointName);
-        if (existing.isPresent()) {
-            adapt(existing.get(), filter, selector, shared);
-            return;
+    public record Request(String endpointName, TopicFilter topic, String selector, boolean shared, boolean standard) {
+        private EndpointSettings settings() {
+            EndpointSettings defaults = standard
+                    ? EndpointSettings.standard(EndpointKind.TOPIC_ENDPOINT)
+                    : EndpointSettings.clientCreated(EndpointKind.TOPIC_ENDPOINT);
+            return (shared ? defaults.shared() : defaults).with(EndpointAttributes.SELECTOR, selector);
         }
-        try {
-            create(endpointName, filter, selector, shared);
-        } catch (BrokerException e) {
-            if (e.code() != ErrorCode.ALREADY_EXISTS) {
-                throw e;
-            }
-            find(endpointName).ifPresent(view -> adapt(view, filter, selector, shared));
+    }
+
+    /** Creates the subscription, or recreates it if its topic or selector differs. Fails if that would affect another consumer. */
+    void provide(Request request) {
+        EndpointView view = findOrCreate(request);
+        requireForm(view, request.shared());
+        adapt(view, request);
+    }
+
+    /** Like {@link #provide}, but an unshared subscription may be non-exclusive, so that a bean's sessions work in parallel. */
+    public void provideForBean(Request request) {
+        EndpointView view = findOrCreate(request);
+        if (request.shared()) {
+            requireForm(view, true);
         }
+        adapt(view, request);
+    }
+
+    private EndpointView findOrCreate(Request request) {
+        Optional<EndpointView> view = find(request.endpointName());
+        while (view.isEmpty()) {
+            Idempotent.create(() -> create(request));
+            view = find(request.endpointName());
+        }
+        return view.get();
     }
 
     /** Deletes a subscription that nobody consumes from. */
@@ -61,7 +82,7 @@ final class DurableSubscriptions {
         return endpoints.endpoint(EndpointKind.TOPIC_ENDPOINT, endpointName);
     }
 
-    private void adapt(EndpointView view, TopicFilter filter, String selector, boolean shared) {
+    private static void requireForm(EndpointView view, boolean shared) {
         boolean isShared = view.settings().accessType() == AccessType.NON_EXCLUSIVE;
         if (isShared != shared) {
             throw BrokerException.refused(
@@ -70,17 +91,30 @@ final class DurableSubscriptions {
                     "asked for " + form(shared),
                     form(isShared) + ", as it is");
         }
-        if (!view.settings().selector().equals(selector)) {
+    }
+
+    private void adapt(EndpointView view, Request request) {
+        if (!view.settings().selector().equals(request.selector())) {
             requireUnused(view.name());
-            select(view, selector);
+            select(view, request.selector());
+            logRecreated(view, "selector");
         }
         if (view.subscriptions().isEmpty()) {
-            giveTopic(view.name(), filter);
-        } else if (!view.subscriptions().equals(List.of(filter))) {
+            Idempotent.create(() -> endpoints.addSubscription(EndpointKind.TOPIC_ENDPOINT, view.name(), request.topic()));
+        } else if (!view.subscriptions().equals(List.of(request.topic()))) {
             requireUnused(view.name());
             endpoints.deleteEndpoint(EndpointKind.TOPIC_ENDPOINT, view.name());
-            create(view.name(), filter, selector, shared);
+            create(request);
+            logRecreated(view, "topic");
         }
+    }
+
+    private static void logRecreated(EndpointView view, String changed) {
+        LOG.log(
+                Level.WARNING,
+                "The {0} of durable subscription ''{1}'' changed; it was recreated without its messages",
+                changed,
+                view.name());
     }
 
     /** As if it were made anew: what it has kept goes, once the selector is known to be one. */
@@ -90,25 +124,9 @@ final class DurableSubscriptions {
         endpoints.purge(EndpointKind.TOPIC_ENDPOINT, view.name());
     }
 
-    /** An administrator's endpoint without a topic; another subscriber may have just given it the same. */
-    private void giveTopic(String endpointName, TopicFilter filter) {
-        try {
-            endpoints.addSubscription(EndpointKind.TOPIC_ENDPOINT, endpointName, filter);
-        } catch (BrokerException e) {
-            if (e.code() != ErrorCode.ALREADY_EXISTS) {
-                throw e;
-            }
-        }
-    }
-
-    private void create(String endpointName, TopicFilter filter, String selector, boolean shared) {
-        EndpointSettings settings =
-                EndpointSettings.clientCreated(EndpointKind.TOPIC_ENDPOINT).with(EndpointAttributes.SELECTOR, selector);
-        if (shared) {
-            settings = settings.with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE)
-                    .with(EndpointAttributes.MAX_BIND_COUNT, SHARED_BIND_COUNT);
-        }
-        endpoints.createEndpoint(EndpointKind.TOPIC_ENDPOINT, endpointName, settings, List.of(filter));
+    private void create(Request request) {
+        endpoints.createEndpoint(
+                EndpointKind.TOPIC_ENDPOINT, request.endpointName(), request.settings(), List.of(request.topic()));
     }
 
     private void requireUnused(String endpointName) {

@@ -119,7 +119,7 @@ final class MessageHeaders {
     }
 
     void destination(@Nullable JmsDestination value) {
-        destination = Destinations.ours(value);
+        destination = value == null ? null : Destinations.ours(value);
         destinationTopic = null;
     }
 
@@ -132,7 +132,7 @@ final class MessageHeaders {
     }
 
     void replyTo(@Nullable JmsDestination value) {
-        replyTo = Destinations.ours(value);
+        replyTo = value == null ? null : Destinations.ours(value);
         replyToTopic = null;
     }
 }

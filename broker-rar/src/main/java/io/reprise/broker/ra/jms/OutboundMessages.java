@@ -21,11 +21,12 @@ final class OutboundMessages {
     static Message toStore(MessageFacade facade) {
         MessageHeaders headers = facade.headers();
         MessageProperties properties = facade.properties();
+        ArtemisProperties.warnOfDuplicateId(properties);
         return Message.to(topicOf(headers.destination()))
                 .deliveryMode(deliveryMode(facade))
                 .priority(headers.priority)
                 .ttlMillis(headers.ttlMillis)
-                .deliveryTimeMillis(deliveryTimeMillis(headers))
+                .deliveryTimeMillis(deliveryTimeMillis(headers, properties))
                 .dmqEligible(dmqEligible(properties))
                 .retained(Boolean.TRUE.equals(properties.get(VendorProperty.RETAINED.propertyName())))
                 .messageId(headers.messageId)
@@ -42,9 +43,9 @@ final class OutboundMessages {
     }
 
     /** 0 for one that is not delayed; a time past the end of time is its end. */
-    private static long deliveryTimeMillis(MessageHeaders headers) {
+    private static long deliveryTimeMillis(MessageHeaders headers, MessageProperties properties) {
         if (!headers.delayed) {
-            return 0;
+            return ArtemisProperties.scheduledTimeMillis(properties);
         }
         return headers.deliveryTimeMillis < 0 ? Long.MAX_VALUE : headers.deliveryTimeMillis;
     }

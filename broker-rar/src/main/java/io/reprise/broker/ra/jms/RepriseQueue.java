@@ -12,11 +12,24 @@ public class RepriseQueue extends JmsQueue {
     @Serial
     private static final long serialVersionUID = 1L;
 
+    private transient boolean declared;
+
     /** For JavaBean tools, deserialization and JNDI: {@link #setName} must follow. */
     public RepriseQueue() {}
 
     public RepriseQueue(String name) {
         super(name);
+    }
+
+    /** Returns the counterpart of another provider's object, which the application server created from a declaration. */
+    static RepriseQueue declared(String name) {
+        RepriseQueue queue = new RepriseQueue(name);
+        queue.declared = true;
+        return queue;
+    }
+
+    boolean isDeclared() {
+        return declared;
     }
 
     public @Nullable String getName() {

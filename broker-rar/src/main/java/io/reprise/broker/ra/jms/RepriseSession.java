@@ -4,6 +4,7 @@ import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.ra.artemis.ArtemisNames;
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** A session that uses this broker's destinations, consumers and browsers, and enforces its {@link Domain}. */
 class RepriseSession extends SendingSession {
     private final InVmProvider provider;
+    private final DeclaredQueues declaredQueues;
     private final StartGate gate;
     private final Domain domain;
     private final TemporaryDestinations temporaries;
@@ -42,6 +44,7 @@ class RepriseSession extends SendingSession {
             throws JMSException {
         super(connection, id, acknowledgeMode);
         this.provider = connection.provider();
+        this.declaredQueues = new DeclaredQueues(provider.vpn());
         this.gate = connection.gate();
         this.domain = domain;
         this.temporaries = temporaries;
@@ -81,7 +84,7 @@ class RepriseSession extends SendingSession {
     public Topic createTopic(String name) throws JMSException {
         checkClosed();
         domain.requireTopics();
-        return new RepriseTopic(requireName("topic", name));
+        return new RepriseTopic(ArtemisNames.topic(requireName("topic", name)));
     }
 
     @Override
@@ -94,25 +97,25 @@ class RepriseSession extends SendingSession {
     @Override
     public MessageProducer createProducer(@Nullable Destination destination) throws JMSException {
         domain.require(destination);
-        return super.createProducer(destination == null ? null : resolve(destination));
+        return super.createProducer(destination == null ? null : resolve(destination, true));
     }
 
     @Override
     public QueueSender createSender(@Nullable Queue queue) throws JMSException {
         domain.requireQueues();
-        return super.createSender(queue == null ? null : (Queue) resolve(queue));
+        return super.createSender(queue == null ? null : (Queue) resolve(queue, true));
     }
 
     @Override
     public TopicPublisher createPublisher(@Nullable Topic topic) throws JMSException {
         domain.requireTopics();
-        return super.createPublisher(topic == null ? null : (Topic) resolve(topic));
+        return super.createPublisher(topic == null ? null : (Topic) resolve(topic, true));
     }
 
     @Override
     public QueueBrowser createBrowser(Queue queue, @Nullable String selector) throws JMSException {
         domain.requireQueues();
-        RepriseQueue ours = new RepriseQueue(resolve(queue).getAddress());
+        RepriseQueue ours = new RepriseQueue(resolve(queue, false).getAddress());
         String wanted = selector == null || selector.isBlank() ? null : selector.strip();
         browse(ours, wanted);
         return new RepriseBrowser(this, ours, wanted);
@@ -195,12 +198,12 @@ class RepriseSession extends SendingSession {
     }
 
     @Override
-    JmsDestination resolve(Destination destination) throws JMSException {
+    JmsDestination resolve(Destination destination, boolean sending) throws JMSException {
         checkClosed();
         checkDestination(destination);
         JmsDestination resolved = JmsMessageTransformation.transformDestination(getConnection(), destination);
         requireName("destination", resolved.getAddress());
-        return resolved;
+        return declaredQueues.provide(Destinations.ours(resolved), sending);
     }
 
     private JmsDestination subscribable(Topic topic, String subscriptionName) throws JMSException {
@@ -211,7 +214,7 @@ class RepriseSession extends SendingSession {
     }
 
     private JmsDestination consumable(Destination destination) throws JMSException {
-        JmsDestination resolved = resolve(destination);
+        JmsDestination resolved = resolve(destination, false);
         temporaries.requireOwn(resolved);
         return resolved;
     }

@@ -12,11 +12,24 @@ public class RepriseTopic extends JmsTopic {
     @Serial
     private static final long serialVersionUID = 1L;
 
+    private transient boolean declared;
+
     /** For JavaBean tools, deserialization and JNDI: {@link #setName} must follow. */
     public RepriseTopic() {}
 
     public RepriseTopic(String name) {
         super(name);
+    }
+
+    /** Returns the counterpart of another provider's object, which the application server created from a declaration. */
+    static RepriseTopic declared(String name) {
+        RepriseTopic topic = new RepriseTopic(name);
+        topic.declared = true;
+        return topic;
+    }
+
+    boolean isDeclared() {
+        return declared;
     }
 
     public @Nullable String getName() {

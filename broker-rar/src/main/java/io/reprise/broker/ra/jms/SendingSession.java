@@ -23,8 +23,8 @@ abstract class SendingSession extends JmsSession {
         this.provider = connection.provider();
     }
 
-    /** Converts a destination that the application passed in, which may be another provider's. */
-    abstract JmsDestination resolve(Destination destination) throws JMSException;
+    /** Converts a destination that the application passed in, which may be another provider's, and creates a declared queue. */
+    abstract JmsDestination resolve(Destination destination, boolean sending) throws JMSException;
 
     @Override
     protected void send(
@@ -39,13 +39,22 @@ abstract class SendingSession extends JmsSession {
             long delayMillis,
             @Nullable CompletionListener listener)
             throws JMSException {
-        JmsDestination target = resolve(destination);
+        JmsDestination target = resolve(destination, true);
+        provideReplyQueue(message);
         if (target instanceof RepriseTemporaryTopic topic) {
             topic.requireExisting();
         }
         boolean omitId = disableId && !(target.isTopic() && provider.needsMessageIds());
         asyncSends.send(message, listener, tracked -> super.send(
                 producer, target, message, deliveryMode, priority, ttlMillis, omitId, disableTimestamp, delayMillis, tracked));
+    }
+
+    /** The responder receives only the name of the reply queue, and may answer before the requester consumes from it. */
+    private void provideReplyQueue(@Nullable Message message) throws JMSException {
+        Destination replyTo = message == null ? null : message.getJMSReplyTo();
+        if (replyTo != null && Destinations.isDeclared(replyTo)) {
+            resolve(replyTo, false);
+        }
     }
 
     @Override

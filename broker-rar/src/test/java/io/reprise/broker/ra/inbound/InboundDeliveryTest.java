@@ -190,7 +190,7 @@ class InboundDeliveryTest {
     }
 
     @Test
-    void aDurableSubscriptionKeepsWhatItsSelectorWantsAndTakesNoOther() throws Exception {
+    void aDurableSubscriptionTakesTheBeansCurrentSelector() throws Exception {
         engine.open();
         RepriseActivationSpec first = subscription("colour = 'red'");
         inbound.activate(bean, first);
@@ -203,9 +203,7 @@ class InboundDeliveryTest {
         inbound.activate(bean, subscription("colour = 'blue'"));
         works.runAll();
 
-        assertThat(broker.health("adapter").detail())
-                .contains("messageSelector of topic endpoint 'sub'")
-                .contains("'colour = 'red'', as it is");
+        assertThat(endpoint.view().settings().selector()).isEqualTo("colour = 'blue'");
     }
 
     private static RepriseActivationSpec subscription(String selector) {

@@ -1,0 +1,97 @@
+package io.reprise.broker.ra.jms;
+
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointName;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.management.EndpointAdministration;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.ra.artemis.ArtemisNames;
+import io.reprise.broker.ra.artemis.ArtemisServer;
+import jakarta.jms.JMSException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import org.apache.qpid.jms.JmsDestination;
+
+/**
+ * Creates queues that are declared in the application server at their first use, with the Jakarta Messaging defaults. A queue counts
+ * as declared if the application passes another provider's object for it, or if the messaging subsystem lists its name. Thread-safe.
+ */
+public final class DeclaredQueues {
+    private static final Logger LOG = System.getLogger(DeclaredQueues.class.getName());
+
+    private final MessageVpn vpn;
+    private final EndpointAdministration endpoints;
+    private final ArtemisServer artemis = ArtemisServer.local();
+
+    /** @param vpn the client's view, whose access rules apply */
+    public DeclaredQueues(MessageVpn vpn) {
+        this.vpn = vpn;
+        this.endpoints = vpn.endpoints();
+    }
+
+    /**
+     * Returns the queue that a name refers to, and creates it if it is declared. An existing queue of exactly that name always wins.
+     * An unknown name is returned unchanged.
+     *
+     * @param declared whether the name comes from another provider's destination object
+     */
+    public String provide(String name, boolean declared) {
+        return provide(name, declared, false);
+    }
+
+    private String provide(String name, boolean declared, boolean sending) {
+        if (exists(name)) {
+            return name;
+        }
+        String plain = ArtemisNames.withoutPrefix(name);
+        if (exists(plain)) {
+            return plain;
+        }
+        if (!declared && !artemis.hasQueue(plain)) {
+            return name;
+        }
+        if (plain.equals(ArtemisNames.DEAD_LETTER_QUEUE)) {
+            return EndpointName.DEAD_MESSAGE_QUEUE.text();
+        }
+        if (sending) {
+            vpn.requirePublish(Message.to(TopicName.queueTopic(plain)).build());
+        }
+        create(EndpointName.ofNew(plain).text());
+        return plain;
+    }
+
+    /**
+     * Provides a destination if it is a permanent queue; returns any other unchanged.
+     *
+     * @param sending whether the client needs the right to publish to a queue in order to create it
+     */
+    JmsDestination provide(JmsDestination destination, boolean sending) throws JMSException {
+        if (!(destination instanceof RepriseQueue queue) || Destinations.haveOptions(true, queue.getAddress())) {
+            return destination;
+        }
+        try {
+            String name = provide(queue.getAddress(), queue.isDeclared(), sending);
+            return name.equals(queue.getAddress()) ? queue : new RepriseQueue(name);
+        } catch (BrokerException e) {
+            if (queue.isDeclared()) {
+                throw JmsErrors.of(e);
+            }
+            return queue; // The send or bind that follows reports the failure, possibly to a completion listener.
+        }
+    }
+
+    private boolean exists(String name) {
+        return endpoints.endpoint(EndpointKind.QUEUE, name).isPresent();
+    }
+
+    private void create(String name) {
+        Idempotent.create(() -> {
+            endpoints.createEndpoint(EndpointKind.QUEUE, name, EndpointSettings.standard(EndpointKind.QUEUE), List.of());
+            LOG.log(Level.INFO, "Created the declared queue ''{0}'' in VPN ''{1}''", name, vpn.name());
+        });
+    }
+}
