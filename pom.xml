@@ -43,7 +43,6 @@
     <version.hikari>7.0.2</version.hikari>
     <version.roaringbitmap>1.6.29</version.roaringbitmap>
     <version.caffeine>3.3.1</version.caffeine>
-    <version.artemis>2.44.0</version.artemis>
     <version.prometheus>1.10.0</version.prometheus>
     <version.qpid.jms>2.7.0</version.qpid.jms>
     <version.slf4j>2.0.17</version.slf4j>
@@ -193,29 +192,6 @@
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>
         <version>${version.caffeine}</version>
-      </dependency>
-      <!-- Parses and evaluates selectors. Of what it names it needs one class, SimpleString; the rest is for XPath and the wire -->
-      <dependency>
-        <groupId>org.apache.activemq</groupId>
-        <artifactId>artemis-selector</artifactId>
-        <version>${version.artemis}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.activemq</groupId>
-        <artifactId>artemis-commons</artifactId>
-        <version>${version.artemis}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.prometheus</groupId>

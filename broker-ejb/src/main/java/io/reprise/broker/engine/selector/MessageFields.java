@@ -4,25 +4,17 @@ import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.PublisherStamp;
+import io.reprise.broker.model.selector.Expression;
 import java.util.function.Function;
-import org.apache.activemq.artemis.api.core.SimpleString;
-import org.apache.activemq.artemis.selector.filter.Filterable;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A stored message as a selector sees it: the header fields that it may name, the properties that the provider sets, the
  * application's own [JMS 3.1 §3.8.1.1]. What a message does not have is null, hence unknown.
  */
-record MessageFields(
-        Message message, int deliveryCount, @Nullable DeadLetter death, LikeConditions likes) implements Filterable {
+record MessageFields(Message message, int deliveryCount, @Nullable DeadLetter death) implements Expression.Fields {
     @Override
-    public @Nullable Object getProperty(SimpleString name) {
-        String text = name.toString();
-        return likes.has(text) ? likes.value(text, this) : value(text);
-    }
-
-    @Nullable
-    Object value(String name) {
+    public @Nullable Object value(String name) {
         return name.startsWith("JMS") ? reserved(name) : message.properties().get(name);
     }
 
@@ -58,17 +50,5 @@ record MessageFields(
     private @Nullable Object stamp(Function<PublisherStamp, Object> part) {
         PublisherStamp stamp = message.publisher();
         return stamp == null ? null : part.apply(stamp);
-    }
-
-    /** For XPath, which is not of the standard and refused. */
-    @Override
-    public <T> @Nullable T getBodyAs(Class<T> type) {
-        return null;
-    }
-
-    /** For noLocal, which is no selector's. */
-    @Override
-    public @Nullable Object getLocalConnectionId() {
-        return null;
     }
 }

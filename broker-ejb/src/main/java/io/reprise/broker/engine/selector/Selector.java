@@ -3,8 +3,8 @@ package io.reprise.broker.engine.selector;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.message.Message;
-import org.apache.activemq.artemis.selector.filter.BooleanExpression;
-import org.apache.activemq.artemis.selector.filter.FilterException;
+import io.reprise.broker.model.selector.Expression;
+import io.reprise.broker.model.selector.SelectorParser;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,13 +16,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Selector {
     private final String text;
-    private final BooleanExpression expression;
-    private final LikeConditions likes;
+    private final Expression expression;
 
-    private Selector(String text, BooleanExpression expression, LikeConditions likes) {
+    private Selector(String text, Expression expression) {
         this.text = text;
         this.expression = expression;
-        this.likes = likes;
     }
 
     /**
@@ -31,8 +29,11 @@ public final class Selector {
      * @throws BrokerException {@code INVALID_SELECTOR} with the text, the place and the reason
      */
     public static Selector compile(String text) {
-        LikeConditions likes = new LikeConditions();
-        return new Selector(text, SelectorText.parse(text, likes), likes);
+        try {
+            return new Selector(text, SelectorParser.parse(text));
+        } catch (BrokerException e) {
+            throw new BrokerException(e.code(), "selector \"" + text + "\": " + e.getMessage(), e);
+        }
     }
 
     /**
@@ -52,8 +53,8 @@ public final class Selector {
      */
     public boolean matches(Message message, int deliveryCount, @Nullable DeadLetter death) {
         try {
-            return expression.matches(new MessageFields(message, deliveryCount, death, likes));
-        } catch (FilterException | RuntimeException | StackOverflowError e) {
+            return Boolean.TRUE.equals(expression.evaluate(new MessageFields(message, deliveryCount, death)));
+        } catch (StackOverflowError e) {
             return false;
         }
     }

@@ -7,6 +7,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.selector.SelectorParser;
 import io.reprise.broker.model.topic.TopicName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -162,7 +163,31 @@ class SelectorTest {
             JMSType = 'car' AND n > 4 | true
             JMSXGroupID = 'g' AND JMSXGroupSeq = 2 | true
             JMSXDeliveryCount = 3 | true
+            # an unknown right operand
+            x = y | false
+            x <> y | false
+            s <> y | false
+            NOT (s = y) | false
+            NOT (n > y) | false
+            # every comparison of unlike types is false
+            s <> 5 | false
+            NOT (s = 5) | true
+            b <> 'true' | false
+            s NOT BETWEEN 1 AND 2 | false
+            s < q OR s > q | false
+            s * 2 = 4 OR b | true
+            # Java's literals and numeric promotion
+            n/2 = 2 AND -n/2 = -2 | true
+            f / 2 = 1.25 | true
+            NOT (n / 0 = 1) | false
+            n = 5d AND f = 2.5F AND l = 5L AND n + 3 = 010 AND d = .55e1 AND n = 5. | true
+            n > -9223372036854775808 | true
+            big - 1 = 9007199254740992 | true
+            # extensions
+            n % 2 = 1 AND s + 'd' = 'abcd' | true
+            "n" = 5 /* comment */ AND "a-b" IS NULL | true
             # identifiers
+            größe IS NULL AND xpath IS NULL | true
             $a IS NULL AND _a IS NULL | true
             """)
     void isAsTheStandardSays(String selector, boolean expected) {
@@ -194,7 +219,6 @@ class SelectorTest {
             s = 'abc | column
             s LIKE 5 | column 8
             n IN (5) | column 7
-            n = 5d | column
             XPATH '//a' | column 1: XPATH
             n = 1 AND JMSDestination = 'q' | column 11: a selector may not name JMSDestination
             convert_string_expressions:n = 5 | column 27
@@ -204,8 +228,6 @@ class SelectorTest {
             s LIKE 'ab' ESCAPE 'ab' | one character
             s LIKE 'ab!' ESCAPE '!' | ends with its escape
             n + s LIKE 'ab' | column 7: LIKE needs a name alone before it
-            (s) LIKE 'ab' | column 5: LIKE needs a name alone before it
-            JMS_Reprise_Like0 | may not name
             1 | boolean
             'a' | boolean
             between = 1 | column 1
@@ -236,14 +258,14 @@ class SelectorTest {
     @ParameterizedTest
     @ValueSource(strings = {"(", "NOT ", "- "})
     void nestedAsDeeplyAsTheLengthAllowsItIsRefusedOrEvaluated(String nesting) {
-        String text = nesting.repeat((SelectorText.MAX_LENGTH - 10) / nesting.length()) + "n = 5";
+        String text = nesting.repeat((SelectorParser.MAX_LENGTH - 10) / nesting.length()) + "n = 5";
 
         assertThat(compiledOrRefused(text)).isIn(true, false);
     }
 
     @Test
     void tooLongATextIsRefused() {
-        String text = "n = 5 OR ".repeat(SelectorText.MAX_LENGTH / 9) + "n = 12345";
+        String text = "n = 5 OR ".repeat(SelectorParser.MAX_LENGTH / 9) + "n = 12345";
 
         assertThatThrownBy(() -> Selector.compile(text))
                 .isInstanceOf(BrokerException.class)

@@ -1,4 +1,4 @@
-package io.reprise.broker.engine.selector;
+package io.reprise.broker.model.selector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,10 +1,10 @@
-package io.reprise.broker.engine.selector;
+package io.reprise.broker.model.selector;
 
 import java.util.Arrays;
 
 /**
- * The pattern of a LIKE [JMS 3.1 §3.8.1.1]. Matching takes at most as many steps as the text is long times the pattern is: the
- * library's, by regular expressions, took half a minute for four wildcards over 200 characters. Immutable.
+ * The pattern of a LIKE [JMS 3.1 §3.8.1.1]. Matching takes at most as many steps as the text is long times the pattern is: a
+ * regular expression takes half a minute for four wildcards over 200 characters. Immutable.
  */
 final class LikePattern {
     private static final int ANY_RUN = -1;

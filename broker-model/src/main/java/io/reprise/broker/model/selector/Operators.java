@@ -1,0 +1,114 @@
+package io.reprise.broker.model.selector;
+
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operators of selectors [JMS 3.1 §3.8.1.1, §3.8.1.2]. Null is unknown. A comparison or calculation with an unknown operand is
+ * unknown, a comparison of unlike types is false, and numbers are promoted as in Java, with whole numbers held as long.
+ */
+final class Operators {
+    private Operators() {}
+
+    static Expression not(Expression operand) {
+        return fields -> operand.evaluate(fields) instanceof Boolean value ? !value : null;
+    }
+
+    static Expression and(Expression left, Expression right) {
+        return junction(false, left, right);
+    }
+
+    static Expression or(Expression left, Expression right) {
+        return junction(true, left, right);
+    }
+
+    private static Expression junction(Boolean decisive, Expression left, Expression right) {
+        return fields -> {
+            Object a = left.evaluate(fields);
+            if (decisive.equals(a)) {
+                return decisive;
+            }
+            Object b = right.evaluate(fields);
+            return decisive.equals(b) || (a instanceof Boolean && b instanceof Boolean) ? b : null;
+        };
+    }
+
+    /** LIKE and IN. */
+    static Expression testString(Expression operand, Predicate<String> test) {
+        return fields -> {
+            Object value = operand.evaluate(fields);
+            return value == null ? null : value instanceof String text && test.test(text);
+        };
+    }
+
+    static Expression comparison(String operator, Expression left, Expression right) {
+        return fields -> {
+            Object a = left.evaluate(fields);
+            Object b = right.evaluate(fields);
+            return a == null || b == null ? null : compare(operator, a, b);
+        };
+    }
+
+    static Expression arithmetic(char operator, Expression left, Expression right) {
+        return fields -> calculate(operator, left.evaluate(fields), right.evaluate(fields));
+    }
+
+    private static boolean compare(String operator, Object left, Object right) {
+        if (left instanceof Number a && right instanceof Number b) {
+            if (a instanceof Double || b instanceof Double) {
+                return holds(operator, a.doubleValue(), b.doubleValue());
+            }
+            return a instanceof Float || b instanceof Float
+                    ? holds(operator, a.floatValue(), b.floatValue())
+                    : holds(operator, Long.compare(a.longValue(), b.longValue()), 0);
+        }
+        return left.getClass() == right.getClass() && operator.equals(left.equals(right) ? "=" : "<>");
+    }
+
+    private static boolean holds(String operator, double a, double b) {
+        return switch (operator) {
+            case "=" -> a == b;
+            case "<>" -> a != b;
+            case "<" -> a < b;
+            case "<=" -> a <= b;
+            case ">" -> a > b;
+            default -> a >= b;
+        };
+    }
+
+    private static @Nullable Object calculate(char operator, @Nullable Object left, @Nullable Object right) {
+        if (left instanceof Number a && right instanceof Number b) {
+            if (a instanceof Double || b instanceof Double) {
+                return approximate(operator, a.doubleValue(), b.doubleValue());
+            }
+            if (a instanceof Float || b instanceof Float) {
+                return (float) approximate(operator, a.floatValue(), b.floatValue());
+            }
+            return exact(operator, a.longValue(), b.longValue());
+        }
+        return operator == '+' && left instanceof String text && right != null ? text + right : null;
+    }
+
+    private static double approximate(char operator, double a, double b) {
+        return switch (operator) {
+            case '+' -> a + b;
+            case '-' -> a - b;
+            case '*' -> a * b;
+            case '/' -> a / b;
+            default -> a % b;
+        };
+    }
+
+    private static @Nullable Long exact(char operator, long a, long b) {
+        if (b == 0 && (operator == '/' || operator == '%')) {
+            return null;
+        }
+        return switch (operator) {
+            case '+' -> a + b;
+            case '-' -> a - b;
+            case '*' -> a * b;
+            case '/' -> a / b;
+            default -> a % b;
+        };
+    }
+}

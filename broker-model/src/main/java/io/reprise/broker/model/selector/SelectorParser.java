@@ -1,0 +1,266 @@
+package io.reprise.broker.model.selector;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.selector.Tokens.Kind;
+import io.reprise.broker.model.selector.Tokens.Token;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compiles a selector by recursive descent, with one method per level of precedence [JMS 3.1 §3.8.1.1]. It also accepts the extensions
+ * of Artemis that stored selectors may contain: {@code %}, {@code +} on strings, names in double quotes, and comments.
+ */
+public final class SelectorParser {
+    /** In characters. Bounds the stack that evaluation needs. */
+    public static final int MAX_LENGTH = 4_000;
+
+    /** Fields that a selector cannot read, and which would therefore always be null. */
+    private static final Set<String> UNSELECTABLE = Set.of(
+            "JMSDestination",
+            "JMSReplyTo",
+            "JMSExpiration",
+            "JMSRedelivered",
+            "JMSDeliveryTime",
+            "JMS_Reprise_ReplicationGroupMsgId");
+
+    /** What is known about an operand before there is a message. */
+    private enum Type {
+        BOOLEAN,
+        NUMBER,
+        STRING,
+        NULL,
+        FIELD
+    }
+
+    private record Operand(Token start, Type type, Expression expression) {
+        Operand toCondition(Expression condition) {
+            return new Operand(start, Type.BOOLEAN, condition);
+        }
+    }
+
+    private final Tokens tokens;
+
+    private SelectorParser(String text) {
+        this.tokens = new Tokens(text);
+    }
+
+    /**
+     * Compiles a selector. A message matches if the expression evaluates to {@link Boolean#TRUE}.
+     *
+     * @throws BrokerException {@code INVALID_SELECTOR} with the position and the reason
+     */
+    public static Expression parse(String text) {
+        if (text.length() > MAX_LENGTH) {
+            throw new BrokerException(ErrorCode.INVALID_SELECTOR, text.length() + " characters, allowed " + MAX_LENGTH);
+        }
+        try {
+            return new SelectorParser(text).selector();
+        } catch (IllegalArgumentException e) {
+            throw new BrokerException(ErrorCode.INVALID_SELECTOR, String.valueOf(e.getMessage()), e);
+        } catch (StackOverflowError e) {
+            throw new BrokerException(ErrorCode.INVALID_SELECTOR, "nested too deeply");
+        }
+    }
+
+    private Expression selector() {
+        Operand whole = or();
+        if (tokens.peek().kind() != Kind.END) {
+            throw tokens.unexpected("an operator");
+        }
+        return condition(whole);
+    }
+
+    private Operand or() {
+        Operand left = and();
+        while (tokens.accept("OR")) {
+            left = left.toCondition(Operators.or(condition(left), condition(and())));
+        }
+        return left;
+    }
+
+    private Operand and() {
+        Operand left = equality();
+        while (tokens.accept("AND")) {
+            left = left.toCondition(Operators.and(condition(left), condition(equality())));
+        }
+        return left;
+    }
+
+    private Operand equality() {
+        Operand left = comparison();
+        while (tokens.at("=", "<>", "IS")) {
+            left = left.toCondition(
+                    tokens.accept("IS")
+                            ? isNull(left.expression())
+                            : Operators.comparison(tokens.next().text(), equatable(left), equatable(comparison())));
+        }
+        return left;
+    }
+
+    private Expression isNull(Expression operand) {
+        boolean negated = tokens.accept("NOT");
+        tokens.expect("NULL");
+        return fields -> (operand.evaluate(fields) == null) != negated;
+    }
+
+    private Operand comparison() {
+        Operand left = sum();
+        if (tokens.at("<", "<=", ">", ">=")) {
+            return left.toCondition(Operators.comparison(tokens.next().text(), ordered(left), ordered(sum())));
+        }
+        boolean negated = tokens.accept("NOT");
+        if (tokens.accept("BETWEEN")) {
+            return left.toCondition(between(ordered(left), negated));
+        }
+        if (tokens.at("LIKE", "IN")) {
+            Expression test = stringTest(left);
+            return left.toCondition(negated ? Operators.not(test) : test);
+        }
+        if (negated) {
+            throw tokens.unexpected("BETWEEN, LIKE or IN");
+        }
+        return left;
+    }
+
+    private Expression between(Expression value, boolean negated) {
+        Expression low = ordered(sum());
+        tokens.expect("AND");
+        Expression high = ordered(sum());
+        return negated
+                ? Operators.or(Operators.comparison("<", value, low), Operators.comparison(">", value, high))
+                : Operators.and(Operators.comparison(">=", value, low), Operators.comparison("<=", value, high));
+    }
+
+    private Expression stringTest(Operand left) {
+        Token operator = tokens.next();
+        if (left.type() != Type.FIELD) {
+            throw tokens.error(operator, operator.text() + " needs a name alone before it");
+        }
+        return Operators.testString(
+                left.expression(), operator.text().equals("LIKE") ? pattern()::matches : strings()::contains);
+    }
+
+    private LikePattern pattern() {
+        return LikePattern.of(tokens.expectString(), tokens.accept("ESCAPE") ? tokens.expectString() : "");
+    }
+
+    private Set<String> strings() {
+        Set<String> strings = new HashSet<>();
+        tokens.expect("(");
+        do {
+            strings.add(tokens.expectString());
+        } while (tokens.accept(","));
+        tokens.expect(")");
+        return strings;
+    }
+
+    private Operand sum() {
+        Operand left = product();
+        while (tokens.at("+", "-")) {
+            left = arithmetic(left, tokens.next().text().charAt(0), product());
+        }
+        return left;
+    }
+
+    private Operand product() {
+        Operand left = unary();
+        while (tokens.at("*", "/", "%")) {
+            left = arithmetic(left, tokens.next().text().charAt(0), unary());
+        }
+        return left;
+    }
+
+    /** The operand of NOT is a whole comparison: {@code NOT a = 1} means {@code NOT (a = 1)}. */
+    private Operand unary() {
+        Token start = tokens.peek();
+        if (tokens.accept("NOT")) {
+            return new Operand(start, Type.BOOLEAN, Operators.not(condition(equality())));
+        }
+        if (tokens.accept("-")) {
+            return tokens.peek().kind() == Kind.EXACT
+                    ? exact("-", tokens.next())
+                    : arithmetic(constant(start, Type.NUMBER, -1L), '*', unary());
+        }
+        return tokens.accept("+") ? unary() : primary();
+    }
+
+    private Operand primary() {
+        Token token = tokens.peek();
+        if (tokens.accept("(")) {
+            Operand inner = or();
+            tokens.expect(")");
+            return inner;
+        }
+        if (tokens.at("TRUE", "FALSE")) {
+            return constant(tokens.next(), Type.BOOLEAN, token.text().equals("TRUE"));
+        }
+        if (tokens.accept("NULL")) {
+            return constant(token, Type.NULL, null);
+        }
+        return switch (token.kind()) {
+            case STRING -> constant(tokens.next(), Type.STRING, token.unquoted());
+            case EXACT -> exact("", tokens.next());
+            case APPROXIMATE -> approximate(tokens.next());
+            case NAME -> field(tokens.next());
+            case SYMBOL, END -> throw tokens.unexpected("a name or a literal");
+        };
+    }
+
+    private Operand exact(String sign, Token token) {
+        try {
+            return constant(token, Type.NUMBER, Long.decode(sign + token.text().replaceFirst("[lL]$", "")));
+        } catch (NumberFormatException e) {
+            throw tokens.error(token, token.text() + " is not a valid long");
+        }
+    }
+
+    private static Operand approximate(Token token) {
+        String text = token.text().toLowerCase(Locale.ROOT);
+        return text.endsWith("f")
+                ? constant(token, Type.NUMBER, Float.valueOf(text))
+                : constant(token, Type.NUMBER, Double.valueOf(text));
+    }
+
+    private Operand field(Token token) {
+        if (UNSELECTABLE.contains(token.text())) {
+            throw tokens.error(token, "a selector may not name " + token.text());
+        }
+        if (token.text().matches("(?i)XPATH|XQUERY") && tokens.peek().kind() == Kind.STRING) {
+            throw tokens.error(token, token.text() + " is not part of Jakarta Messaging");
+        }
+        String name = token.unquoted();
+        return new Operand(token, Type.FIELD, fields -> fields.value(name));
+    }
+
+    private static Operand constant(Token token, Type type, @Nullable Object value) {
+        return new Operand(token, type, fields -> value);
+    }
+
+    private static Operand arithmetic(Operand left, char operator, Operand right) {
+        return new Operand(left.start(), Type.NUMBER, Operators.arithmetic(operator, left.expression(), right.expression()));
+    }
+
+    private Expression condition(Operand operand) {
+        if (operand.type() == Type.NUMBER || operand.type() == Type.STRING) {
+            throw tokens.error(operand.start(), "expected a boolean expression");
+        }
+        return operand.expression();
+    }
+
+    private Expression equatable(Operand operand) {
+        if (operand.type() == Type.NULL) {
+            throw tokens.error(operand.start(), "NULL cannot be compared; use IS NULL");
+        }
+        return operand.expression();
+    }
+
+    private Expression ordered(Operand operand) {
+        if (operand.type() == Type.BOOLEAN || operand.type() == Type.STRING) {
+            throw tokens.error(operand.start(), "strings and booleans cannot be compared except with = and <>");
+        }
+        return equatable(operand);
+    }
+}

@@ -1,0 +1,114 @@
+package io.reprise.broker.model.selector;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Splits the text of a selector into tokens, one at a time. Keywords are case-insensitive; SQL comments are skipped. One thread. */
+final class Tokens {
+    private static final Set<String> KEYWORDS =
+            Set.of("NOT", "AND", "OR", "BETWEEN", "LIKE", "ESCAPE", "IN", "IS", "TRUE", "FALSE", "NULL");
+    private static final Pattern SPACE = Pattern.compile("(?s)(?:\\s++|--[^\\r\\n]*+[\\r\\n]|/\\*.*?\\*/)*+");
+
+    /** The kinds of token, in the order in which they are tried. */
+    enum Kind {
+        END("\\z"),
+        STRING("(?:'[^']*+')++"),
+        APPROXIMATE("(?i)(?:\\d+\\.\\d*|\\.\\d+)(?:e[+-]?\\d+)?[fd]?|\\d+(?:e[+-]?\\d+[fd]?|[fd])"),
+        EXACT("(?i)(?:0x[0-9a-f]+|\\d+)l?"),
+        NAME("\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*+|(?:\"[^\"]*+\")++"),
+        /** An operator, a bracket, a comma or a keyword. */
+        SYMBOL("<>|<=|>=|[-=<>(),+*/%]");
+
+        private final Pattern pattern;
+
+        Kind(String regex) {
+            this.pattern = Pattern.compile(regex);
+        }
+    }
+
+    record Token(Kind kind, String text, int offset) {
+        /** The value of a string literal or a name. */
+        String unquoted() {
+            String quote = kind == Kind.STRING ? "'" : "\"";
+            return text.startsWith(quote) ? text.substring(1, text.length() - 1).replace(quote + quote, quote) : text;
+        }
+    }
+
+    private final String text;
+    private Token current;
+
+    Tokens(String text) {
+        this.text = text;
+        this.current = read(0);
+    }
+
+    Token peek() {
+        return current;
+    }
+
+    Token next() {
+        Token token = current;
+        current = read(token.offset() + token.text().length());
+        return token;
+    }
+
+    /** Whether the next token is one of these symbols. */
+    boolean at(String... symbols) {
+        return current.kind() == Kind.SYMBOL && List.of(symbols).contains(current.text());
+    }
+
+    /** Consumes the next token if it is this symbol. */
+    boolean accept(String symbol) {
+        boolean found = at(symbol);
+        if (found) {
+            next();
+        }
+        return found;
+    }
+
+    void expect(String symbol) {
+        if (!accept(symbol)) {
+            throw unexpected(symbol);
+        }
+    }
+
+    String expectString() {
+        if (current.kind() != Kind.STRING) {
+            throw unexpected("a string literal");
+        }
+        return next().unquoted();
+    }
+
+    IllegalArgumentException unexpected(String expected) {
+        return error(current, "expected " + expected + " but found " + (current.kind() == Kind.END ? "the end" : current.text()));
+    }
+
+    IllegalArgumentException error(Token token, String reason) {
+        return error(token.offset(), reason);
+    }
+
+    private IllegalArgumentException error(int offset, String reason) {
+        String before = text.substring(0, Math.max(0, Math.min(offset, text.length() - 1)));
+        long line = before.chars().filter(c -> c == '\n').count() + 1;
+        int column = before.length() - before.lastIndexOf('\n');
+        return new IllegalArgumentException("Parse error at line " + line + ", column " + column + ": " + reason);
+    }
+
+    private Token read(int from) {
+        Matcher matcher = SPACE.matcher(text).region(from, text.length());
+        int offset = matcher.lookingAt() ? matcher.end() : from;
+        for (Kind kind : Kind.values()) {
+            if (matcher.usePattern(kind.pattern).region(offset, text.length()).lookingAt()) {
+                String upper = matcher.group().toUpperCase(Locale.ROOT);
+                return KEYWORDS.contains(upper)
+                        ? new Token(Kind.SYMBOL, upper, offset)
+                        : new Token(kind, matcher.group(), offset);
+            }
+        }
+        char found = text.charAt(offset);
+        throw error(offset, found == '\'' ? "the string literal has no closing quote" : "unexpected character " + found);
+    }
+}
