@@ -1,11 +1,19 @@
 package io.reprise.broker.it;
 
+import io.reprise.broker.engine.configuration.Configuration;
+import io.reprise.broker.engine.configuration.EngineKeys;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineSettings;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.Credentials;
+import io.reprise.broker.model.definition.DefinitionProblem;
+import io.reprise.broker.model.definition.DefinitionsDocument;
+import io.reprise.broker.model.definition.DefinitionsReader;
+import io.reprise.broker.model.definition.ImportOptions;
+import io.reprise.broker.model.definition.ImportPlan;
+import io.reprise.broker.model.definition.OnConflict;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -21,10 +29,16 @@ import io.reprise.broker.ra.jms.RepriseTopic;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.Queue;
 import jakarta.jms.Topic;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The broker in this JVM, without a server: the same engine on the same store, with threads of its own. What it stored is there again
@@ -35,6 +49,7 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     private final EmbeddedThreads threads;
     private final Broker broker;
+    private final Map<String, String> passwords = new ConcurrentHashMap<>();
 
     private EmbeddedBroker(EmbeddedThreads threads, Broker broker) {
         this.threads = threads;
@@ -42,24 +57,34 @@ public final class EmbeddedBroker implements AutoCloseable {
     }
 
     /**
-     * Starts one, and returns when it serves.
+     * Starts a broker and returns when it is ready. It reads the {@code reprise.engine.*} system properties as a server does, and has
+     * applied the definitions file that they name, if any.
      *
-     * @param jdbcUrl of a MariaDB 10.11 or later, e.g. {@code jdbc:mariadb://localhost:3306/reprise}; the tables are made if need be
-     * @throws BrokerException naming what is wrong with the database, or who owns it
+     * @param jdbcUrl of a MariaDB 10.11 or later, e.g. {@code jdbc:mariadb://localhost:3306/reprise}; missing tables are created
+     * @throws BrokerException naming what is wrong with the settings, the definitions or the database, or who owns the database
      */
     public static EmbeddedBroker start(String jdbcUrl, String user, String password) {
+        Configuration configuration = Configuration.read(System.getProperties());
+        EmbeddedBroker embedded = open(jdbcUrl, user, password, configuration);
+        try {
+            embedded.broker.shared(Credentials.class, Credentials::new).checkedBy(embedded::authenticate);
+            embedded.applyDefinitions(configuration);
+            return embedded;
+        } catch (RuntimeException e) {
+            embedded.close();
+            throw e;
+        }
+    }
+
+    private static EmbeddedBroker open(String jdbcUrl, String user, String password, Configuration configuration) {
         EmbeddedThreads threads = EmbeddedThreads.start();
         boolean done = false;
         try {
             Broker broker = EngineBroker.open(
-                    () -> Database.connect(jdbcUrl, user, password, DatabaseOptions.defaults()),
+                    () -> Database.connect(jdbcUrl, user, password, DatabaseOptions.from(configuration)),
                     threads.forEngine(),
-                    EngineSettings.defaults(
-                            "embedded-" + ProcessHandle.current().pid()),
+                    EngineSettings.from(configuration, "embedded-" + ProcessHandle.current().pid()),
                     InstantSource.system());
-            // There is no security domain that could be asked: whoever is in this JVM is believed.
-            broker.shared(Credentials.class, Credentials::new)
-                    .checkedBy((username, given) -> Optional.of(ClientIdentity.inServer(username)));
             done = true;
             return new EmbeddedBroker(threads, broker);
         } finally {
@@ -69,26 +94,81 @@ public final class EmbeddedBroker implements AutoCloseable {
         }
     }
 
+    private void applyDefinitions(Configuration configuration) {
+        String file = configuration.text(EngineKeys.DEFINITIONS_FILE);
+        if (file.isEmpty()) {
+            return;
+        }
+        OnConflict onConflict = OnConflict.valueOf(configuration.text(EngineKeys.DEFINITIONS_CONFLICT).toUpperCase(Locale.ROOT));
+        ImportPlan plan = broker.definitions().importDocument(readDefinitions(file), ImportOptions.of(onConflict));
+        if (!plan.problems().isEmpty()) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_PARAMETER,
+                    "Cannot apply " + file + ": " + plan.problems().stream().map(DefinitionProblem::text).toList());
+        }
+    }
+
+    private static DefinitionsDocument readDefinitions(String file) {
+        try {
+            return DefinitionsReader.read(Files.readAllBytes(Path.of(file)), file);
+        } catch (IOException e) {
+            throw new BrokerException(ErrorCode.PARSE_ERROR, "Cannot read " + file + ": " + e, e);
+        }
+    }
+
+    /**
+     * Declares a user, or changes its password, until this broker is closed. Before the first call any credentials are accepted;
+     * afterwards only those of declared users are. A connection without credentials is always client username {@code default}.
+     *
+     * @throws BrokerException INVALID_PARAMETER if the name is blank
+     */
+    public void addUser(String username, String password) {
+        if (username.isBlank()) {
+            throw new BrokerException(ErrorCode.INVALID_PARAMETER, "A user name must not be blank");
+        }
+        passwords.put(username, password);
+    }
+
+    private Optional<ClientIdentity> authenticate(String username, String password) {
+        return passwords.isEmpty() || password.equals(passwords.get(username))
+                ? Optional.of(ClientIdentity.inServer(username))
+                : Optional.empty();
+    }
+
     /**
      * The queue of that name, made if there is none: switched on both ways, exclusive, times to live respected.
      *
      * @throws BrokerException INVALID_PARAMETER if the name can't be one
      */
     public Queue createQueue(String name) {
+        return provide(name, EndpointSettings.clientCreated(EndpointKind.QUEUE));
+    }
+
+    /**
+     * Returns the queue of that name, creating it with the Jakarta Messaging defaults if it is missing: non-exclusive, time to live and
+     * priority respected, open to every consumer, and 10 deliveries before the dead message queue.
+     *
+     * @throws BrokerException INVALID_PARAMETER if the name is invalid
+     */
+    public Queue createStandardQueue(String name) {
+        return provide(name, EndpointSettings.standard(EndpointKind.QUEUE));
+    }
+
+    private Queue provide(String name, EndpointSettings settings) {
         EndpointName queue = EndpointName.ofNew(name);
         if (administration().endpoint(EndpointKind.QUEUE, queue.text()).isEmpty()) {
-            create(queue);
+            create(queue, settings);
         }
         return new RepriseQueue(queue.text());
     }
 
-    private void create(EndpointName queue) {
+    private void create(EndpointName queue, EndpointSettings settings) {
         try {
             administration()
                     .createEndpoint(
                             EndpointKind.QUEUE,
                             queue.text(),
-                            EndpointSettings.clientCreated(EndpointKind.QUEUE),
+                            settings,
                             List.of());
         } catch (BrokerException e) {
             if (e.code() != ErrorCode.ALREADY_EXISTS) {
@@ -106,7 +186,10 @@ public final class EmbeddedBroker implements AutoCloseable {
         return new RepriseTopic(TopicName.of(name).text());
     }
 
-    /** A factory of connections to the default VPN; they are to be closed before this is. */
+    /**
+     * Returns a factory of connections to the default VPN; close them before the broker. It can be cast to the queue, topic and XA
+     * factory interfaces.
+     */
     public ConnectionFactory connectionFactory() {
         return connectionFactory(Broker.DEFAULT_VPN);
     }

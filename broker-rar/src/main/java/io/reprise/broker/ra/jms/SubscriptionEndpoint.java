@@ -1,6 +1,8 @@
 package io.reprise.broker.ra.jms;
 
 import io.reprise.broker.model.endpoint.EndpointName;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * subscription without client id has its name alone. Clients and beans find the same subscription by it.
  */
 public final class SubscriptionEndpoint {
+    private static final int MAX_CHARACTERS = 200;
+    private static final int KEPT_CHARACTERS = 128;
+
     private SubscriptionEndpoint() {}
 
     /**
@@ -20,7 +25,16 @@ public final class SubscriptionEndpoint {
         String name = clientId == null || clientId.isEmpty()
                 ? escaped(subscriptionName)
                 : escaped(clientId) + "." + escaped(subscriptionName);
-        return EndpointName.ofNew(name).text();
+        return EndpointName.ofNew(shortened(name)).text();
+    }
+
+    /** Subscription names of 128 characters must work with any client id [JMS 3.1 §8.3], so the end of a long name is hashed. */
+    private static String shortened(String name) {
+        if (name.codePointCount(0, name.length()) <= MAX_CHARACTERS) {
+            return name;
+        }
+        return name.substring(0, name.offsetByCodePoints(0, KEPT_CHARACTERS)) + "~"
+                + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String escaped(String part) {

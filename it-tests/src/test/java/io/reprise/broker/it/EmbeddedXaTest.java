@@ -1,0 +1,65 @@
+package io.reprise.broker.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.reprise.broker.ra.xa.LocalXid;
+import jakarta.jms.TransactionInProgressException;
+import jakarta.jms.XAConnection;
+import jakarta.jms.XAConnectionFactory;
+import jakarta.jms.XAJMSContext;
+import jakarta.jms.XASession;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+import org.junit.jupiter.api.Test;
+
+/** XA sessions driven as a transaction manager would drive them. */
+final class EmbeddedXaTest extends EmbeddedFixture {
+    private final Xid xid = LocalXid.next();
+
+    @Test
+    void preparedWorkIsRecoveredAfterARestart() throws Exception {
+        put("in");
+        try (XAJMSContext context = factory().createXAContext()) {
+            XAResource resource = context.getXAResource();
+            resource.start(xid, XAResource.TMNOFLAGS);
+            assertThat(context.createConsumer(queue).receiveBody(String.class, LONG)).isEqualTo("in");
+            context.createProducer().send(queue, "out");
+            resource.end(xid, XAResource.TMSUCCESS);
+            resource.prepare(xid);
+        }
+
+        restart();
+        try (XAJMSContext context = factory().createXAContext()) {
+            Xid[] prepared = context.getXAResource().recover(XAResource.TMSTARTRSCAN);
+            assertThat(prepared).hasSize(1);
+            context.getXAResource().commit(prepared[0], false);
+        }
+
+        assertThat(left()).isEqualTo("out:1");
+    }
+
+    @Test
+    void eachSessionHasItsOwnBranch() throws Exception {
+        put("in");
+        try (XAConnection xa = factory().createXAConnection()) {
+            xa.start();
+            XASession enlisted = xa.createXASession();
+            XASession other = xa.createXASession();
+            enlisted.getXAResource().start(xid, XAResource.TMNOFLAGS);
+            assertThat(receive(enlisted.createConsumer(queue))).isEqualTo("in:1");
+            enlisted.createProducer(queue).send(enlisted.createTextMessage("dropped"));
+            other.createProducer(queue).send(other.createTextMessage("kept"));
+            assertThatThrownBy(enlisted::commit).isInstanceOf(TransactionInProgressException.class);
+
+            enlisted.getXAResource().end(xid, XAResource.TMSUCCESS);
+            enlisted.getXAResource().rollback(xid);
+        }
+
+        assertThat(left()).isEqualTo("in:2! kept:1");
+    }
+
+    private static XAConnectionFactory factory() {
+        return (XAConnectionFactory) broker.connectionFactory();
+    }
+}
