@@ -247,7 +247,7 @@ public final class EngineBroker implements Broker {
         return connected;
     }
 
-    private VpnLife life(String name) {
+    VpnLife life(String name) {
         VpnLife life = vpns.find(name);
         if (life != null) {
             return life;

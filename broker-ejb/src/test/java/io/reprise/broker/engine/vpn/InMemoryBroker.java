@@ -7,10 +7,14 @@ import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.UnaryOperator;
+import org.awaitility.Awaitility;
 
 /**
  * The real engine on in-memory stores, for the tests of other modules. It starts with the default VPN; use {@link #broker()} to
@@ -19,6 +23,7 @@ import java.util.function.UnaryOperator;
 public final class InMemoryBroker implements AutoCloseable {
     private final ScheduledThreadPoolExecutor background = new ScheduledThreadPoolExecutor(4, InMemoryBroker::daemon);
     private final ExecutorService wakeUps = Executors.newCachedThreadPool(InMemoryBroker::daemon);
+    private final Set<CompletableFuture<Void>> runningWakeUps = ConcurrentHashMap.newKeySet();
     private final InMemoryVpnCatalog catalog;
     private final EngineSettings settings;
     private final InstantSource clock;
@@ -30,8 +35,8 @@ public final class InMemoryBroker implements AutoCloseable {
         this.clock = clock;
         background.setRemoveOnCancelPolicy(true);
         EngineThreads threads = clock instanceof SettableClock timer
-                ? new EngineThreads(InMemoryBroker::daemon, background, wakeUps, timer)
-                : new EngineThreads(InMemoryBroker::daemon, background, wakeUps);
+                ? new EngineThreads(InMemoryBroker::daemon, background, this::wakeUp, timer)
+                : new EngineThreads(InMemoryBroker::daemon, background, this::wakeUp);
         broker = EngineBroker.open(() -> catalog, threads, settings, clock);
     }
 
@@ -63,6 +68,43 @@ public final class InMemoryBroker implements AutoCloseable {
     /** Returns the current store of a VPN, for injecting database faults. */
     public InMemoryVpnStore store(String vpn) {
         return catalog.store(vpn);
+    }
+
+    /** Waits until everything submitted to the VPN so far is stored and applied. Does nothing if the VPN is not served. */
+    public void flush(String vpn) {
+        Tenure tenure = broker.life(vpn).tenureOrNull();
+        if (tenure != null) {
+            tenure.core().atBoundary(state -> true);
+        }
+    }
+
+    /** Waits until the wake-ups that the engine has triggered so far have run. Must not be called from a wake-up. */
+    public void awaitWakeUps() {
+        runningWakeUps.forEach(CompletableFuture::join);
+    }
+
+    /** Fences the VPN's store and waits until the VPN is served again. This ends its flows and temporary endpoints. */
+    public void reopen(String vpn) {
+        VpnLife life = broker.life(vpn);
+        Tenure before = life.tenure();
+        store(vpn).takeOver();
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
+            Tenure now = life.tenureOrNull();
+            return now != null && now != before;
+        });
+    }
+
+    private void wakeUp(Runnable task) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        wakeUps.execute(() -> {
+            try {
+                task.run();
+            } finally {
+                done.complete(null);
+            }
+        });
+        runningWakeUps.add(done);
+        runningWakeUps.removeIf(CompletableFuture::isDone);
     }
 
     /** Stops this broker and starts another on the same stored data. */

@@ -2,18 +2,25 @@ package io.reprise.broker.ra.fake;
 
 import io.reprise.broker.ra.environment.Works;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.ConcurrentLinkedDeque;
 
 /** The server's threads, as one that the test is: what was handed over runs when the test says so. */
 public final class ManualWorks implements Works {
-    private final Deque<Runnable> handedOver = new ArrayDeque<>();
+    private final Deque<Runnable> handedOver = new ConcurrentLinkedDeque<>();
     private final List<Later> later = new ArrayList<>();
     private final List<Duration> delays = new ArrayList<>();
 
+    private final ObservedBroker broker;
+
     private record Later(Runnable task) {}
+
+    /** @param broker hands work over from its own threads; that is awaited before each look at the queue */
+    public ManualWorks(ObservedBroker broker) {
+        this.broker = broker;
+    }
 
     @Override
     public synchronized void execute(Runnable task) {
@@ -29,7 +36,8 @@ public final class ManualWorks implements Works {
     }
 
     @Override
-    public synchronized int waiting() {
+    public int waiting() {
+        broker.awaitWakeUps();
         return handedOver.size();
     }
 
@@ -65,7 +73,8 @@ public final class ManualWorks implements Works {
         later.removeIf(other -> other == one);
     }
 
-    private synchronized @org.jspecify.annotations.Nullable Runnable poll() {
+    private @org.jspecify.annotations.Nullable Runnable poll() {
+        broker.awaitWakeUps();
         return handedOver.poll();
     }
 }

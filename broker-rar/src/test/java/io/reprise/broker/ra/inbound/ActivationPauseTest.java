@@ -19,9 +19,9 @@ import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
 import io.reprise.broker.ra.environment.ShortTasks;
 import io.reprise.broker.ra.fake.ManualWorks;
-import io.reprise.broker.ra.fake.MemoryBroker;
-import io.reprise.broker.ra.fake.MemoryEndpoint;
-import io.reprise.broker.ra.fake.MemoryVpn;
+import io.reprise.broker.ra.fake.ObservedBroker;
+import io.reprise.broker.ra.fake.ObservedEndpoint;
+import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
 import jakarta.jms.JMSException;
@@ -35,21 +35,24 @@ import java.util.Set;
 import javax.naming.NameNotFoundException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** When an activation takes nothing: after failures in a row, or because an administrator says so. */
 class ActivationPauseTest {
     private static final Instant NOW = Instant.parse("2026-11-30T08:00:00Z");
 
-    private final ManualWorks works = new ManualWorks();
-    private final MemoryBroker broker = new MemoryBroker();
-    private final MemoryVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
+    @RegisterExtension
+    private final ObservedBroker broker = new ObservedBroker();
+
+    private final ManualWorks works = new ManualWorks(broker);
+    private final ObservedVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
     private final Activations activations = broker.shared(Activations.class, Activations::new);
     private final List<String> received = new ArrayList<>();
     private final Set<String> poison = new HashSet<>();
     private final TestContainer bean = new TestContainer(
                     TestTransactions.manager(), message -> deliver((TextMessage) message))
             .withoutTransaction();
-    private final EngineAccess engine = new EngineAccess(works, () -> () -> broker);
+    private final EngineAccess engine = new EngineAccess(works, () -> broker::spi);
     private final InboundDelivery inbound = new InboundDelivery(
             new AdapterEnvironment(engine, works, TestTransactions.server(), new ShortTasks(works), () -> NOW),
             name -> {
@@ -408,7 +411,7 @@ class ActivationPauseTest {
         return activations.list().get(0);
     }
 
-    private MemoryEndpoint queue() {
+    private ObservedEndpoint queue() {
         return vpn.createQueue("q");
     }
 }

@@ -14,10 +14,10 @@ import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
 import io.reprise.broker.ra.environment.ShortTasks;
 import io.reprise.broker.ra.fake.ManualWorks;
-import io.reprise.broker.ra.fake.MemoryBroker;
-import io.reprise.broker.ra.fake.MemoryEndpoint;
-import io.reprise.broker.ra.fake.MemoryReplays;
-import io.reprise.broker.ra.fake.MemoryVpn;
+import io.reprise.broker.ra.fake.ObservedBroker;
+import io.reprise.broker.ra.fake.ObservedEndpoint;
+import io.reprise.broker.ra.fake.ObservedReplays;
+import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
 import io.reprise.broker.ra.jms.RepriseTopic;
@@ -30,23 +30,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import javax.naming.NameNotFoundException;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Activations that want a replay [spec 2.5, 4.1]. */
 class ActivationReplayTest {
-    private final ManualWorks works = new ManualWorks();
-    private final MemoryBroker broker = new MemoryBroker();
-    private final MemoryVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
+    @RegisterExtension
+    private final ObservedBroker broker = new ObservedBroker();
+
+    private final ManualWorks works = new ManualWorks(broker);
+    private final ObservedVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
     private final Activations activations = broker.shared(Activations.class, Activations::new);
     private final List<String> received = new ArrayList<>();
     private final TestContainer bean =
             new TestContainer(TestTransactions.manager(), message -> received.add(message.toString()));
     private final Map<String, Object> bound = new HashMap<>();
-    private final EngineAccess engine = new EngineAccess(works, () -> () -> broker);
+    private final EngineAccess engine = new EngineAccess(works, () -> broker::spi);
     private Instant now = Instant.parse("2026-11-30T10:00:00Z");
     private final InboundDelivery inbound = new InboundDelivery(
             new AdapterEnvironment(engine, works, TestTransactions.server(), new ShortTasks(works), () -> now),
@@ -63,6 +67,7 @@ class ActivationReplayTest {
 
     @BeforeEach
     void configure() {
+        vpn.createReplayLog();
         spec.setDestination("q");
         spec.setMaxSession("2");
         spec.setReplayFrom("beginning");
@@ -78,7 +83,7 @@ class ActivationReplayTest {
 
         assertThat(replays().asked()).containsExactly("audit with 0 sessions");
         assertThat(replays().granted("audit")).isEqualTo(ReplayRequest.from(new ReplayStart.Beginning()));
-        assertThat(received).hasSize(1);
+        assertReceivesOneMessage();
         assertThat(only().state()).isEqualTo(ActivationState.RUNNING);
     }
 
@@ -88,7 +93,7 @@ class ActivationReplayTest {
         activate();
         now = now.plus(Duration.ofHours(1));
 
-        vpn.createQueue("q");
+        vpn.createQueue("q").replays().acceptAnyStart();
         works.elapse();
         works.runAll();
 
@@ -114,9 +119,8 @@ class ActivationReplayTest {
         vpn.createQueue("q");
         activate();
 
-        queue().end("VPN stepped down");
+        vpn.reopen();
         works.runAll();
-        queue().revive();
         works.elapse();
         works.runAll();
 
@@ -173,7 +177,7 @@ class ActivationReplayTest {
 
         assertThat(only().state()).isEqualTo(ActivationState.RUNNING);
         assertThat(replays().granted("audit")).isNotNull();
-        assertThat(received).hasSize(1);
+        assertReceivesOneMessage();
     }
 
     @Test
@@ -187,7 +191,7 @@ class ActivationReplayTest {
         works.runAll();
 
         assertThat(only().state()).isEqualTo(ActivationState.RUNNING);
-        assertThat(received).hasSize(1);
+        assertReceivesOneMessage();
     }
 
     @Test
@@ -200,7 +204,7 @@ class ActivationReplayTest {
 
         activate();
 
-        MemoryEndpoint subscription = Objects.requireNonNull(vpn.topicEndpoint("late"));
+        ObservedEndpoint subscription = Objects.requireNonNull(vpn.topicEndpoint("late"));
         assertThat(subscription.replays().granted("audit")).isNotNull();
     }
 
@@ -232,11 +236,19 @@ class ActivationReplayTest {
         works.runAll();
     }
 
-    private MemoryEndpoint queue() {
+    /** The engine feeds a replay in the background. */
+    private void assertReceivesOneMessage() {
+        Awaitility.await().pollInSameThread().pollDelay(Duration.ZERO).untilAsserted(() -> {
+            works.runAll();
+            assertThat(received).hasSize(1);
+        });
+    }
+
+    private ObservedEndpoint queue() {
         return vpn.createQueue("q");
     }
 
-    private MemoryReplays replays() {
+    private ObservedReplays replays() {
         return queue().replays();
     }
 

@@ -17,9 +17,9 @@ import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
 import io.reprise.broker.ra.environment.ShortTasks;
 import io.reprise.broker.ra.fake.ManualWorks;
-import io.reprise.broker.ra.fake.MemoryBroker;
-import io.reprise.broker.ra.fake.MemoryEndpoint;
-import io.reprise.broker.ra.fake.MemoryVpn;
+import io.reprise.broker.ra.fake.ObservedBroker;
+import io.reprise.broker.ra.fake.ObservedEndpoint;
+import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
 import jakarta.jms.JMSException;
@@ -32,17 +32,20 @@ import java.util.Objects;
 import javax.naming.NameNotFoundException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Beans on a topic without durable subscription: from a temporary endpoint, or live [spec 3.4]. */
 class ActivationTopicTest {
-    private final ManualWorks works = new ManualWorks();
-    private final MemoryBroker broker = new MemoryBroker();
-    private final MemoryVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
+    @RegisterExtension
+    private final ObservedBroker broker = new ObservedBroker();
+
+    private final ManualWorks works = new ManualWorks(broker);
+    private final ObservedVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
     private final Activations activations = broker.shared(Activations.class, Activations::new);
     private final List<String> received = new ArrayList<>();
     private final TestContainer bean =
             new TestContainer(TestTransactions.manager(), message -> deliver((TextMessage) message));
-    private final EngineAccess engine = new EngineAccess(works, () -> () -> broker);
+    private final EngineAccess engine = new EngineAccess(works, () -> broker::spi);
     private final InboundDelivery inbound = new InboundDelivery(
             new AdapterEnvironment(
                     engine, works, TestTransactions.server(), new ShortTasks(works), InstantSource.system()),
@@ -77,11 +80,11 @@ class ActivationTopicTest {
     }
 
     private void publish(String text) {
-        vpn.commit(WorkUnit.publishing(Message.to(TopicName.of("s")).text(text).build()));
+        vpn.spi().commit(WorkUnit.publishing(Message.to(TopicName.of("s")).text(text).build()));
         works.runAll();
     }
 
-    private MemoryEndpoint endpoint() {
+    private ObservedEndpoint endpoint() {
         assertThat(vpn.temporaries()).hasSize(1);
         return Objects.requireNonNull(vpn.topicEndpoint(vpn.temporaries().get(0)));
     }
@@ -139,7 +142,7 @@ class ActivationTopicTest {
         activate();
         String first = vpn.temporaries().get(0);
 
-        endpoint().end("VPN steps down");
+        vpn.reopen();
         works.runAll();
         works.elapse();
         works.runAll();
@@ -155,7 +158,7 @@ class ActivationTopicTest {
         activate();
         activations.pause(only().name());
         works.runAll();
-        vpn.forgetTemporaries();
+        vpn.reopen();
 
         activations.resume(only().name());
         works.runAll();

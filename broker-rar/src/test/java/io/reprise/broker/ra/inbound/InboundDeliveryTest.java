@@ -3,6 +3,7 @@ package io.reprise.broker.ra.inbound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.vpn.Broker;
@@ -10,9 +11,9 @@ import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
 import io.reprise.broker.ra.environment.ShortTasks;
 import io.reprise.broker.ra.fake.ManualWorks;
-import io.reprise.broker.ra.fake.MemoryBroker;
-import io.reprise.broker.ra.fake.MemoryEndpoint;
-import io.reprise.broker.ra.fake.MemoryVpn;
+import io.reprise.broker.ra.fake.ObservedBroker;
+import io.reprise.broker.ra.fake.ObservedEndpoint;
+import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
 import io.reprise.broker.ra.jms.RepriseQueue;
@@ -29,12 +30,15 @@ import java.util.Optional;
 import javax.naming.NameNotFoundException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Activations from the container's call to the bean and back, over a broker in memory. */
 class InboundDeliveryTest {
-    private final ManualWorks works = new ManualWorks();
-    private final MemoryBroker broker = new MemoryBroker();
-    private final MemoryVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
+    @RegisterExtension
+    private final ObservedBroker broker = new ObservedBroker();
+
+    private final ManualWorks works = new ManualWorks(broker);
+    private final ObservedVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
     private final List<String> received = new ArrayList<>();
     private final TestContainer bean = new TestContainer(TestTransactions.manager(), message -> {
         try {
@@ -43,13 +47,13 @@ class InboundDeliveryTest {
             throw new IllegalStateException(e);
         }
     });
-    private @Nullable MemoryBroker there = broker;
+    private @Nullable ObservedBroker there = broker;
     private final EngineAccess engine = new EngineAccess(works, () -> {
-        MemoryBroker found = there;
+        ObservedBroker found = there;
         if (found == null) {
             throw new NameNotFoundException("not bound yet");
         }
-        return () -> found;
+        return found::spi;
     });
     private final InboundDelivery inbound = new InboundDelivery(
             new AdapterEnvironment(
@@ -147,11 +151,11 @@ class InboundDeliveryTest {
 
         assertThat(Objects.requireNonNull(vpn.queue("q")).openFlows()).isEqualTo(1);
         assertThat(broker.administration("default")
-                        .endpoint(io.reprise.broker.model.endpoint.EndpointKind.QUEUE, "q")
+                        .endpoint(EndpointKind.QUEUE, "q")
                         .orElseThrow()
                         .subscriptions())
                 .extracting(Object::toString)
-                .containsExactly("a/>", "!a/b");
+                .containsExactlyInAnyOrder("a/>", "!a/b");
     }
 
     @Test
@@ -195,7 +199,7 @@ class InboundDeliveryTest {
         RepriseActivationSpec first = subscription("colour = 'red'");
         inbound.activate(bean, first);
         works.runAll();
-        MemoryEndpoint endpoint = Objects.requireNonNull(vpn.topicEndpoint("sub"));
+        ObservedEndpoint endpoint = Objects.requireNonNull(vpn.topicEndpoint("sub"));
         assertThat(endpoint.view().settings().selector()).isEqualTo("colour = 'red'");
         assertThat(endpoint.binds().get(0).selector()).isEmpty();
         inbound.deactivate(bean, first);
@@ -268,10 +272,9 @@ class InboundDeliveryTest {
         inbound.activate(bean, spec("q"));
         works.runAll();
 
-        vpn.createQueue("q").end("deleted");
+        broker.administration("default").deleteEndpoint(EndpointKind.QUEUE, "q");
         works.runAll();
         assertThat(broker.health("adapter").up()).isFalse();
-        vpn.createQueue("q").revive();
         vpn.put("q", "a");
         works.elapse();
         works.runAll();
@@ -307,7 +310,7 @@ class InboundDeliveryTest {
 
     @Test
     void theLastOfSeveralAdaptersEndsTheBroker() {
-        EngineAccess other = new EngineAccess(works, () -> () -> broker);
+        EngineAccess other = new EngineAccess(works, () -> broker::spi);
         engine.open();
         other.open();
         works.runAll();

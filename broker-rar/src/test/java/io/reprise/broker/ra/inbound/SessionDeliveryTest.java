@@ -8,11 +8,12 @@ import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.ra.fake.FixedAccess;
 import io.reprise.broker.ra.fake.ForeignResource;
 import io.reprise.broker.ra.fake.ManualWorks;
-import io.reprise.broker.ra.fake.MemoryAccess;
-import io.reprise.broker.ra.fake.MemoryEndpoint;
-import io.reprise.broker.ra.fake.MemoryVpn;
+import io.reprise.broker.ra.fake.ObservedBroker;
+import io.reprise.broker.ra.fake.ObservedEndpoint;
+import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
 import io.reprise.broker.ra.jms.DeserializationAllowList;
@@ -36,14 +37,18 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** One session between a queue in memory and a container with the real transaction manager; the numbers are those of WILDFLY.md. */
 class SessionDeliveryTest {
     private final TransactionManager manager = TestTransactions.manager();
-    private final MemoryVpn vpn = new MemoryVpn("default");
-    private final MemoryEndpoint queue = vpn.createQueue("q");
+    @RegisterExtension
+    private final ObservedBroker broker = new ObservedBroker();
+
+    private final ObservedVpn vpn = broker.vpn("default");
+    private final ObservedEndpoint queue = vpn.createQueue("q");
     private final BranchRegistry registry = new BranchRegistry();
-    private final ManualWorks works = new ManualWorks();
+    private final ManualWorks works = new ManualWorks(broker);
     private final List<String> received = new ArrayList<>();
     private final List<String> ended = new ArrayList<>();
     private MessageListener listener = message -> {};
@@ -421,7 +426,7 @@ class SessionDeliveryTest {
     private @Nullable Flow flow;
 
     private DeliverySession session() {
-        flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, "q", "test"));
+        flow = vpn.spi().bind(new BindRequest(EndpointKind.QUEUE, "q", "test"));
         return flow.openSession();
     }
 
@@ -456,13 +461,13 @@ class SessionDeliveryTest {
     }
 
     private void finishBranches() throws Exception {
-        for (javax.transaction.xa.Xid xid : vpn.preparedBranches()) {
+        for (javax.transaction.xa.Xid xid : vpn.spi().preparedBranches()) {
             io.reprise.broker.ra.xa.VpnXaResource.forRecovery(access()).commit(xid, false);
         }
     }
 
     private VpnAccess access() {
-        return new MemoryAccess(vpn, registry);
+        return new FixedAccess(vpn.spi(), registry);
     }
 
     private interface Action<T> {

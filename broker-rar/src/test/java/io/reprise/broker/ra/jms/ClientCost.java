@@ -1,17 +1,19 @@
 package io.reprise.broker.ra.jms;
 
-import io.reprise.broker.ra.fake.MemoryBroker;
-import io.reprise.broker.ra.fake.MemoryVpn;
+import io.reprise.broker.engine.vpn.InMemoryBroker;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
+import java.util.List;
 import java.util.concurrent.Executors;
 
 /**
- * What the client API costs above a broker in memory that does nothing, in microseconds a call, printed; the figures in docs/adr/0002.
+ * What the client API costs together with the engine on an in-memory store, in microseconds a call.
  * Run it from the module's test class path.
  */
 @SuppressWarnings("SystemOut")
@@ -19,12 +21,12 @@ public final class ClientCost {
     private ClientCost() {}
 
     public static void main(String[] arguments) throws JMSException {
-        MemoryBroker broker = new MemoryBroker();
-        MemoryVpn vpn = broker.vpn("default");
-        vpn.createQueue("orders");
+        InMemoryBroker engine = InMemoryBroker.start();
+        engine.administration()
+                .createEndpoint(EndpointKind.QUEUE, "orders", EndpointSettings.clientCreated(EndpointKind.QUEUE), List.of());
         RepriseQueue orders = new RepriseQueue("orders");
         RepriseConnectionFactory factory = new RepriseConnectionFactory(
-                () -> broker, "default", ConnectionSettings.DEFAULTS, Executors.newCachedThreadPool());
+                engine::broker, "default", ConnectionSettings.DEFAULTS, Executors.newCachedThreadPool());
         Connection connection = factory.createConnection();
         connection.start();
         Session session = connection.createSession(Session.AUTO_ACKNOWLEDGE);
@@ -44,7 +46,6 @@ public final class ClientCost {
                 producer.send(session.createTextMessage("x"));
                 consumer.receiveNoWait();
             });
-            vpn.forgetCommitted();
         }
         System.exit(0);
     }

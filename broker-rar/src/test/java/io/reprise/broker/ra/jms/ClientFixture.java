@@ -1,7 +1,7 @@
 package io.reprise.broker.ra.jms;
 
-import io.reprise.broker.ra.fake.MemoryBroker;
-import io.reprise.broker.ra.fake.MemoryVpn;
+import io.reprise.broker.ra.fake.ObservedBroker;
+import io.reprise.broker.ra.fake.ObservedVpn;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -10,21 +10,23 @@ import jakarta.jms.Session;
 import jakarta.jms.TextMessage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A broker in memory with a queue {@code orders}, and one started connection to it. */
 abstract class ClientFixture {
     /** Longer than any of these tests may take, in milliseconds: who waits so long has failed. */
     static final long LONG = 10_000;
 
-    final MemoryBroker broker = new MemoryBroker();
-    final MemoryVpn vpn = broker.vpn("default");
+    @RegisterExtension
+    final ObservedBroker broker = new ObservedBroker();
+
+    final ObservedVpn vpn = broker.vpn("default");
     final RepriseQueue orders = new RepriseQueue("orders");
     final ExecutorService executor = Executors.newCachedThreadPool();
     final RepriseConnectionFactory factory =
-            new RepriseConnectionFactory(() -> broker, "default", ConnectionSettings.DEFAULTS, executor);
+            new RepriseConnectionFactory(broker::spi, "default", ConnectionSettings.DEFAULTS, executor);
     Connection connection;
 
     @BeforeEach
@@ -70,9 +72,6 @@ abstract class ClientFixture {
 
     /** What waits on the queue, each as {@code text:failed attempts}. */
     String waiting() {
-        return vpn.queue("orders").waiting().stream()
-                .map(spooled -> new String(spooled.message().body(), java.nio.charset.StandardCharsets.UTF_8) + ":"
-                        + (spooled.deliveryCount() - 1))
-                .collect(Collectors.joining(" "));
+        return String.join(" ", vpn.queue("orders").waiting());
     }
 }

@@ -19,6 +19,7 @@ final class ConnectionBranchTest extends ClientFixture {
 
     @BeforeEach
     void join() throws JMSException {
+        vpn.queue("orders").set("accessType", "non-exclusive");
         put("a", "b");
         branch = ((RepriseConnection) connection).branch();
         session = session(Session.AUTO_ACKNOWLEDGE);
@@ -38,7 +39,7 @@ final class ConnectionBranchTest extends ClientFixture {
         assertThat(unit.publishes()).hasSize(1);
         assertThat(vpn.committed()).hasSize(before);
         branch.leave();
-        vpn.commit(unit);
+        vpn.spi().commit(unit);
         branch.settled(unit);
 
         connection.close();
@@ -63,7 +64,7 @@ final class ConnectionBranchTest extends ClientFixture {
 
         session.close();
         branch.leave();
-        vpn.commit(unit);
+        vpn.spi().commit(unit);
         branch.settled(unit);
 
         assertThat(waiting()).isEqualTo("b:0 c:0");
@@ -101,7 +102,7 @@ final class ConnectionBranchTest extends ClientFixture {
         branch.leave();
 
         branch.returned(unit);
-        vpn.commit(second);
+        vpn.spi().commit(second);
         branch.settled(second);
 
         assertThat(waiting()).isEqualTo("a:1");

@@ -7,7 +7,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
-import io.reprise.broker.ra.fake.MemoryReplays;
+import io.reprise.broker.ra.fake.ObservedReplays;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
@@ -31,10 +31,11 @@ final class DestinationOptionsTest extends ClientFixture {
 
     @BeforeEach
     void open() throws JMSException {
+        vpn.createReplayLog();
         session = session(Session.AUTO_ACKNOWLEDGE);
     }
 
-    private MemoryReplays replays() {
+    private ObservedReplays replays() {
         return vpn.queue("orders").replays();
     }
 
@@ -52,6 +53,7 @@ final class DestinationOptionsTest extends ClientFixture {
 
     @Test
     void mayComeInAnyOrderAndPercentEncoded() throws JMSException {
+        replays().acceptAnyStart();
         session.createConsumer(session.createQueue("orders?replayId=a%26b%3Dc&replayFrom=2026-11-30T10%3A00:00+01:00"));
 
         assertThat(replays().granted("a&b=c"))
@@ -60,6 +62,7 @@ final class DestinationOptionsTest extends ClientFixture {
 
     @Test
     void nameAMessage() throws JMSException {
+        replays().acceptAnyStart();
         session.createConsumer(session.createQueue("orders?replayFrom=" + ID + "&replayId=x"));
 
         assertThat(replays().granted("x")).isEqualTo(ReplayRequest.from(new ReplayStart.AfterMessage(ID)));
@@ -67,6 +70,7 @@ final class DestinationOptionsTest extends ClientFixture {
 
     @Test
     void countBackFromWhenTheConsumerIsMade() throws JMSException {
+        replays().acceptAnyStart();
         Instant before = Instant.now().minus(Duration.ofMinutes(20));
 
         session.createConsumer(session.createQueue("orders?replayFrom=-PT20M&replayId=x"));

@@ -36,7 +36,7 @@ final class DirectSendingTest extends ClientFixture {
 
     private Connection directByDefault() throws JMSException {
         RepriseConnectionFactory direct = new RepriseConnectionFactory(
-                () -> broker, "default", ConnectionSettings.DEFAULTS.sendingDirect(), executor);
+                broker::spi, "default", ConnectionSettings.DEFAULTS.sendingDirect(), executor);
         Connection opened = direct.createConnection();
         opened.start();
         return opened;

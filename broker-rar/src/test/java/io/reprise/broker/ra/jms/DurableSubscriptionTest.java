@@ -24,7 +24,9 @@ final class DurableSubscriptionTest extends ClientFixture {
 
     private void publish(String topic, String text) throws JMSException {
         try (Session session = session(Session.AUTO_ACKNOWLEDGE)) {
-            session.createProducer(session.createTopic(topic)).send(session.createTextMessage(text));
+            var message = session.createTextMessage(text);
+            message.setIntProperty("magnitude", 6);
+            session.createProducer(session.createTopic(topic)).send(message);
         }
     }
 

@@ -128,7 +128,7 @@ final class ListenerTest extends ClientFixture {
 
         broker.administration("default").deleteEndpoint(EndpointKind.QUEUE, "orders");
 
-        assertThat(errors.poll(LONG, MILLISECONDS)).hasMessageContaining("endpoint deleted");
+        assertThat(errors.poll(LONG, MILLISECONDS)).hasMessageContaining("queue 'orders' was deleted");
     }
 
     @Test
@@ -146,7 +146,7 @@ final class ListenerTest extends ClientFixture {
 
         broker.administration("default").deleteEndpoint(EndpointKind.QUEUE, "orders");
 
-        assertThat(errors.poll(LONG, MILLISECONDS)).hasMessageContaining("endpoint deleted");
+        assertThat(errors.poll(LONG, MILLISECONDS)).hasMessageContaining("queue 'orders' was deleted");
     }
 
     @Test

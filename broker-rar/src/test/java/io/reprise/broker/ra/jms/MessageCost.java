@@ -2,7 +2,7 @@ package io.reprise.broker.ra.jms;
 
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
-import io.reprise.broker.ra.fake.MemoryDelivery;
+import io.reprise.broker.ra.fake.SampleDelivery;
 import jakarta.jms.JMSException;
 import jakarta.jms.TextMessage;
 import org.apache.qpid.jms.message.JmsTextMessage;
@@ -53,7 +53,7 @@ public final class MessageCost {
     }
 
     private static int read(byte[] stored, boolean copied) throws JMSException {
-        MemoryDelivery delivery = MemoryDelivery.of(MessageCodec.decode(stored));
+        SampleDelivery delivery = SampleDelivery.of(MessageCodec.decode(stored));
         TextMessage message = (TextMessage) InboundMessages.of(delivery, DeserializationAllowList.EVERYTHING);
         if (copied) {
             message = ((JmsTextMessage) message).copy();

@@ -3,6 +3,8 @@ package io.reprise.broker.ra.jms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.access.Credentials;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -12,6 +14,7 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.jms.TransactionRolledBackException;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -48,15 +51,20 @@ final class TransactedSessionTest extends ClientFixture {
     /** Whoever commits the unit may be another user. */
     @Test
     void whatIsSentIsTheMessageOfWhoSendsIt() throws JMSException {
-        producer.send(stamped(session.createTextMessage("c")));
-        session.commit();
+        broker.shared(Credentials.class, Credentials::new)
+                .checkedBy((username, password) -> Optional.of(ClientIdentity.inServer(username)));
+        try (var ann = factory.createContext("ann", "secret", Session.SESSION_TRANSACTED)) {
+            ann.createProducer().send(orders, stamped(ann.createTextMessage("c")));
+
+            ann.commit();
+        }
 
         assertThat(vpn.committed()
                         .get(vpn.committed().size() - 1)
                         .publishes()
                         .get(0)
                         .publisher())
-                .isEqualTo(new PublisherStamp("gauge-7", 42, "who was asked"));
+                .isEqualTo(new PublisherStamp("gauge-7", 42, "ann"));
     }
 
     @Test

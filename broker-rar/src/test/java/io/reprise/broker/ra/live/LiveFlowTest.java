@@ -10,8 +10,9 @@ import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.ra.fake.MemoryLive;
-import io.reprise.broker.ra.fake.MemoryVpn;
+import io.reprise.broker.ra.fake.ObservedBroker;
+import io.reprise.broker.ra.fake.ObservedVpn;
+import io.reprise.broker.ra.fake.ScriptedLive;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,18 +22,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A live subscriber as a flow [spec 3.4]. */
 class LiveFlowTest {
     private static final Duration LONG = Duration.ofSeconds(10);
 
-    private final MemoryVpn vpn = new MemoryVpn("default");
-    private final MemoryLive live = vpn.live();
+    @RegisterExtension
+    private final ObservedBroker broker = new ObservedBroker();
+
+    private final ObservedVpn vpn = broker.vpn("default");
+    private final ScriptedLive live = vpn.live();
     private final LivePlace place = new LivePlace();
 
     private LiveFlow open(String selector) {
         return LiveFlow.open(
-                vpn,
+                vpn.spi(),
                 TopicFilter.ofDirectSubscriber("s"),
                 LiveWish.of(0, true, Duration.ofMillis(5)),
                 selector,

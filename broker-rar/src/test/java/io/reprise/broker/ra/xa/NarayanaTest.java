@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.ra.fake.FixedAccess;
 import io.reprise.broker.ra.fake.ForeignResource;
-import io.reprise.broker.ra.fake.MemoryAccess;
-import io.reprise.broker.ra.fake.MemoryVpn;
+import io.reprise.broker.ra.fake.ObservedBroker;
+import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.TestTransactions;
 import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.RollbackException;
@@ -17,16 +18,20 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What WildFly's transaction manager really does with the resource. */
 class NarayanaTest {
     private final TransactionManager manager = TestTransactions.manager();
-    private final MemoryVpn vpn = new MemoryVpn("default");
+    @RegisterExtension
+    private final ObservedBroker broker = new ObservedBroker();
+
+    private final ObservedVpn vpn = broker.vpn("default");
     private final BranchRegistry registry = new BranchRegistry();
     private final Worker bean = new Worker();
     private final Worker connection = new Worker();
-    private final VpnXaResource ofBean = VpnXaResource.of(new MemoryAccess(vpn, registry), bean);
-    private final VpnXaResource ofConnection = VpnXaResource.of(new MemoryAccess(vpn, registry), connection);
+    private final VpnXaResource ofBean = VpnXaResource.of(new FixedAccess(vpn.spi(), registry), bean);
+    private final VpnXaResource ofConnection = VpnXaResource.of(new FixedAccess(vpn.spi(), registry), connection);
 
     @AfterEach
     void nothingIsLeft() throws Exception {
@@ -86,17 +91,17 @@ class NarayanaTest {
 
         assertThatThrownBy(manager::commit).isInstanceOf(RollbackException.class);
         assertThat(vpn.published()).isEmpty();
-        assertThat(vpn.preparedBranches()).isEmpty();
+        assertThat(vpn.spi().preparedBranches()).isEmpty();
         assertThat(bean.told).last().asString().endsWith("ROLLED_BACK");
     }
 
     @Test
     void keepsTwoVpnsInTwoBranches() throws Exception {
-        MemoryVpn other = new MemoryVpn("other");
+        ObservedVpn other = broker.createVpn("other");
         Worker elsewhere = new Worker();
         manager.begin();
         manager.getTransaction().enlistResource(ofBean);
-        manager.getTransaction().enlistResource(VpnXaResource.of(new MemoryAccess(other, registry), elsewhere));
+        manager.getTransaction().enlistResource(VpnXaResource.of(new FixedAccess(other.spi(), registry), elsewhere));
         bean.publish("x");
         elsewhere.publish("y");
 

@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
-import io.reprise.broker.ra.fake.MemoryAccess;
-import io.reprise.broker.ra.fake.MemoryVpn;
+import io.reprise.broker.ra.fake.FixedAccess;
+import io.reprise.broker.ra.fake.ObservedBroker;
+import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.Xids;
 import java.util.List;
 import javax.transaction.xa.XAException;
@@ -15,18 +16,22 @@ import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The server recovers by a connection factory, which is one VPN's, what beans have done in all of them. */
 class RecoveryOfAllVpnsTest {
     private static final CommitOutcome DOWN = new CommitOutcome.Rejected(ErrorCode.VPN_DOWN, "down");
 
-    private final MemoryVpn home = new MemoryVpn("default");
-    private final MemoryVpn orders = new MemoryVpn("orders");
+    @RegisterExtension
+    private final ObservedBroker broker = new ObservedBroker();
+
+    private final ObservedVpn home = broker.vpn("default");
+    private final ObservedVpn orders = broker.createVpn("orders");
     private final BranchRegistry registry = new BranchRegistry();
     private final Worker worker = new Worker();
     private final VpnXaResource factory =
-            VpnXaResource.of(new MemoryAccess(home, registry, List.of(orders)), new Worker());
-    private final VpnXaResource bean = VpnXaResource.of(new MemoryAccess(orders, registry), worker);
+            VpnXaResource.of(new FixedAccess(home.spi(), registry, List.of(orders.spi())), new Worker());
+    private final VpnXaResource bean = VpnXaResource.of(new FixedAccess(orders.spi(), registry), worker);
 
     @Test
     void listsAndCommitsTheBranchesOfEveryVpn() throws Exception {
@@ -51,7 +56,7 @@ class RecoveryOfAllVpnsTest {
         factory.rollback(factory.recover(XAResource.TMSTARTRSCAN)[0]);
 
         assertThat(orders.published()).isEmpty();
-        assertThat(orders.preparedBranches()).isEmpty();
+        assertThat(orders.spi().preparedBranches()).isEmpty();
     }
 
     @Test
@@ -72,7 +77,7 @@ class RecoveryOfAllVpnsTest {
         orders.failListings(new BrokerException(ErrorCode.VPN_STARTING, "recovering"));
 
         assertXaError(XAException.XAER_RMFAIL, () -> factory.recover(XAResource.TMSTARTRSCAN));
-        assertThat(VpnXaResource.forRecovery(new MemoryAccess(home, registry)).recover(XAResource.TMSTARTRSCAN))
+        assertThat(VpnXaResource.forRecovery(new FixedAccess(home.spi(), registry)).recover(XAResource.TMSTARTRSCAN))
                 .as("listed by the resource of its own VPN")
                 .hasSize(1);
     }
@@ -104,11 +109,11 @@ class RecoveryOfAllVpnsTest {
 
     @Test
     void isNotTheResourceThatListsOneVpn() {
-        VpnXaResource ofOne = VpnXaResource.forRecovery(new MemoryAccess(home, registry));
+        VpnXaResource ofOne = VpnXaResource.forRecovery(new FixedAccess(home.spi(), registry));
 
         assertThat(factory.isSameRM(ofOne)).isFalse();
         assertThat(ofOne.isSameRM(factory)).isFalse();
-        assertThat(ofOne.isSameRM(VpnXaResource.forRecovery(new MemoryAccess(home, registry))))
+        assertThat(ofOne.isSameRM(VpnXaResource.forRecovery(new FixedAccess(home.spi(), registry))))
                 .isTrue();
     }
 
@@ -118,9 +123,9 @@ class RecoveryOfAllVpnsTest {
         bean.end(Xids.of("2"), XAResource.TMSUCCESS);
     }
 
-    private static void prepareOfAnEarlierLife(MemoryVpn vpn, String id) throws XAException {
+    private static void prepareOfAnEarlierLife(ObservedVpn vpn, String id) throws XAException {
         Worker earlier = new Worker();
-        VpnXaResource resource = VpnXaResource.of(new MemoryAccess(vpn, new BranchRegistry()), earlier);
+        VpnXaResource resource = VpnXaResource.of(new FixedAccess(vpn.spi(), new BranchRegistry()), earlier);
         resource.start(Xids.of(id), XAResource.TMNOFLAGS);
         earlier.publish("x");
         resource.end(Xids.of(id), XAResource.TMSUCCESS);

@@ -6,15 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.ra.fake.FixedAccess;
 import io.reprise.broker.ra.fake.ForeignResource;
-import io.reprise.broker.ra.fake.MemoryAccess;
-import io.reprise.broker.ra.fake.MemoryVpn;
+import io.reprise.broker.ra.fake.ObservedBroker;
+import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.Xids;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class VpnXaResourceTest {
     private static final CommitOutcome FULL =
@@ -22,11 +24,14 @@ class VpnXaResourceTest {
     private static final CommitOutcome UNKNOWN = new CommitOutcome.Unknown("database lost");
     private static final Xid XID = Xids.of("1");
 
-    private final MemoryVpn vpn = new MemoryVpn("default");
+    @RegisterExtension
+    private final ObservedBroker broker = new ObservedBroker();
+
+    private final ObservedVpn vpn = broker.vpn("default");
     private final BranchRegistry registry = new BranchRegistry();
     private final Worker worker = new Worker();
-    private final VpnXaResource resource = VpnXaResource.of(new MemoryAccess(vpn, registry), worker);
-    private final VpnXaResource recovery = VpnXaResource.forRecovery(new MemoryAccess(vpn, registry));
+    private final VpnXaResource resource = VpnXaResource.of(new FixedAccess(vpn.spi(), registry), worker);
+    private final VpnXaResource recovery = VpnXaResource.forRecovery(new FixedAccess(vpn.spi(), registry));
 
     @Test
     void commitsInOnePhaseWithoutPrepare() throws Exception {
@@ -181,7 +186,7 @@ class VpnXaResourceTest {
 
         resource.rollback(XID);
 
-        assertThat(vpn.preparedBranches()).isEmpty();
+        assertThat(vpn.spi().preparedBranches()).isEmpty();
         assertThat(worker.told).endsWith("settled ROLLED_BACK");
     }
 
@@ -208,7 +213,7 @@ class VpnXaResourceTest {
     @Test
     void letsASecondResourceOfTheVpnJoin() throws Exception {
         Worker other = new Worker();
-        VpnXaResource second = VpnXaResource.of(new MemoryAccess(vpn, registry), other);
+        VpnXaResource second = VpnXaResource.of(new FixedAccess(vpn.spi(), registry), other);
         work();
 
         second.start(Xids.of("1"), XAResource.TMJOIN);
@@ -223,17 +228,17 @@ class VpnXaResourceTest {
 
     @Test
     void isNotTheSameResourceManagerAsAnotherVpnOrAForeignOne() {
-        MemoryVpn other = new MemoryVpn("other");
+        ObservedVpn other = broker.createVpn("other");
 
-        assertThat(resource.isSameRM(VpnXaResource.forRecovery(new MemoryAccess(other, registry))))
+        assertThat(resource.isSameRM(VpnXaResource.forRecovery(new FixedAccess(other.spi(), registry))))
                 .isFalse();
         assertThat(resource.isSameRM(new ForeignResource())).isFalse();
     }
 
     @Test
     void keepsBranchesOfDifferentVpnsApartThoughTheirXidsAreEqual() throws Exception {
-        MemoryVpn other = new MemoryVpn("other");
-        VpnXaResource second = VpnXaResource.of(new MemoryAccess(other, registry), new Worker());
+        ObservedVpn other = broker.createVpn("other");
+        VpnXaResource second = VpnXaResource.of(new FixedAccess(other.spi(), registry), new Worker());
         work();
 
         second.start(XID, XAResource.TMNOFLAGS);
@@ -273,7 +278,7 @@ class VpnXaResourceTest {
         work();
         resource.prepare(XID);
         BranchRegistry nextLife = new BranchRegistry();
-        VpnXaResource fresh = VpnXaResource.forRecovery(new MemoryAccess(vpn, nextLife));
+        VpnXaResource fresh = VpnXaResource.forRecovery(new FixedAccess(vpn.spi(), nextLife));
 
         Xid[] found = fresh.recover(XAResource.TMSTARTRSCAN);
         fresh.commit(found[0], false);
@@ -309,7 +314,7 @@ class VpnXaResourceTest {
 
     @Test
     void leavesNothingBehindWhenAParticipantDoesNotJoin() {
-        VpnXaResource refusing = VpnXaResource.of(new MemoryAccess(vpn, registry), new RefusingWorker());
+        VpnXaResource refusing = VpnXaResource.of(new FixedAccess(vpn.spi(), registry), new RefusingWorker());
 
         assertXaError(XAException.XAER_RMERR, () -> refusing.start(XID, XAResource.TMNOFLAGS));
         assertThat(registry.size()).isZero();

@@ -1,9 +1,11 @@
 package io.reprise.broker.ra.fake;
 
+import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,11 +13,17 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What the consumers of an endpoint asked to be replayed: noted, granted once for each name, or refused; nothing is replayed. Thread-safe. */
-public final class MemoryReplays {
+/** Records the replay requests of an endpoint's consumers and injects refusals. Thread-safe. */
+public final class ObservedReplays {
     private final Map<String, ReplayRequest> granted = new HashMap<>();
     private final List<String> asked = new ArrayList<>();
     private @Nullable ErrorCode refusal;
+    private boolean anyStart;
+
+    /** Replays from the beginning whatever the request says, so that a test can name a start that the log does not hold. */
+    public synchronized void acceptAnyStart() {
+        anyStart = true;
+    }
 
     /** Refuses what is asked for from now on, also by names that were granted. */
     public synchronized void refuse(ErrorCode code) {
@@ -40,13 +48,16 @@ public final class MemoryReplays {
         return List.copyOf(asked);
     }
 
-    synchronized Optional<ReplayRange> start(String replayId, ReplayRequest request, int openSessions) {
+    synchronized Optional<ReplayRange> start(Flow flow, String replayId, ReplayRequest request, int openSessions) {
         asked.add(replayId + " with " + openSessions + " sessions");
         if (refusal != null) {
             throw new BrokerException(refusal, "refused by a test");
         }
-        return granted.putIfAbsent(replayId, request) == null
-                ? Optional.of(new ReplayRange(1_000, 5, 9, 5))
-                : Optional.empty();
+        Optional<ReplayRange> range =
+                flow.startReplay(replayId, anyStart ? ReplayRequest.from(new ReplayStart.Beginning()) : request);
+        if (range.isPresent() && granted.put(replayId, request) != null) {
+            throw new AssertionError("Replay '" + replayId + "' was started twice");
+        }
+        return range;
     }
 }

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The way to a VPN in memory.
+ * Access to a fixed set of VPNs.
  *
  * @param others those that its broker has too
  */
-public record MemoryAccess(MessageVpn vpn, BranchRegistry branches, List<? extends MessageVpn> others)
+public record FixedAccess(MessageVpn vpn, BranchRegistry branches, List<? extends MessageVpn> others)
         implements VpnAccess {
-    public MemoryAccess(MessageVpn vpn, BranchRegistry branches) {
+    public FixedAccess(MessageVpn vpn, BranchRegistry branches) {
         this(vpn, branches, List.of());
     }
 
@@ -33,7 +33,7 @@ public record MemoryAccess(MessageVpn vpn, BranchRegistry branches, List<? exten
     public VpnAccess sibling(String vpnName) {
         return others.stream()
                 .filter(other -> other.name().equals(vpnName))
-                .map(other -> new MemoryAccess(other, branches))
+                .map(other -> new FixedAccess(other, branches))
                 .findFirst()
                 .orElseThrow();
     }

@@ -6,7 +6,6 @@ import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.live.LiveRequest;
-import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.SubjectPosition;
@@ -17,13 +16,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** A live side whose streams a test writes, event by event. Thread-safe. */
-public final class MemoryLive implements LiveSubjects {
-    private final List<Message> direct = new ArrayList<>();
+/** Records direct messages, and lets a test write the events of each subscription, including losses and ends. Thread-safe. */
+public final class ScriptedLive {
+    private final List<Message> direct = new CopyOnWriteArrayList<>();
     private final List<LiveRequest> requests = new ArrayList<>();
     private @Nullable Stream newest;
     private boolean down;
@@ -53,8 +52,7 @@ public final class MemoryLive implements LiveSubjects {
         return Objects.requireNonNull(newest);
     }
 
-    @Override
-    public synchronized LiveSubscription subscribe(LiveRequest request, Runnable ready) {
+    private synchronized LiveSubscription open(LiveRequest request, Runnable ready) {
         if (down) {
             throw new BrokerException(ErrorCode.VPN_DOWN, "VPN is not served");
         }
@@ -63,24 +61,23 @@ public final class MemoryLive implements LiveSubjects {
         return newest;
     }
 
-    @Override
-    public synchronized void publish(Message message) {
-        direct.add(message);
+    LiveSubjects over(LiveSubjects real) {
+        return new ScriptedSubjects(real).proxy();
     }
 
-    @Override
-    public Optional<LiveMessage> snapshot(TopicName subject) {
-        throw new UnsupportedOperationException();
-    }
+    final class ScriptedSubjects extends Decorator<LiveSubjects> {
+        ScriptedSubjects(LiveSubjects target) {
+            super(LiveSubjects.class, target);
+        }
 
-    @Override
-    public boolean deleteSnapshot(TopicName subject) {
-        throw new UnsupportedOperationException();
-    }
+        public LiveSubscription subscribe(LiveRequest request, Runnable ready) {
+            return open(request, ready);
+        }
 
-    @Override
-    public LiveStatistics statistics() {
-        throw new UnsupportedOperationException();
+        public void publish(Message message) {
+            target.publish(message);
+            direct.add(message);
+        }
     }
 
     /** One subscriber's stream. */
