@@ -87,6 +87,19 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The tests run on the real engine with an in-memory store -->
+    <dependency>
+      <groupId>io.reprise.broker</groupId>
+      <artifactId>broker-ejb</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.reprise.broker</groupId>
+      <artifactId>broker-ejb</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- holds docs/openapi.json against the resources -->
     <dependency>
       <groupId>io.reprise.broker</groupId>

@@ -22,6 +22,15 @@ public record Answer(HttpResponse<String> response) {
         return response.headers().firstValue(name).orElse("");
     }
 
+    public String etag() {
+        return header("ETag");
+    }
+
+    /** The ETag that the object has after this many further changes. */
+    public String etagAfter(int changes) {
+        return "\"" + (Long.parseLong(etag().replace("\"", "")) + changes) + "\"";
+    }
+
     public JsonObject json() {
         return Json.createReader(new StringReader(text())).readObject();
     }

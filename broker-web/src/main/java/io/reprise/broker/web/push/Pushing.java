@@ -57,7 +57,8 @@ public final class Pushing implements ServletContextListener {
                         Objects.requireNonNull(timer, "not injected"),
                         Objects.requireNonNull(threads, "not injected"),
                         WebSettings.read(System.getProperties()).allowedTargets(),
-                        InetAddress::getAllByName));
+                        InetAddress::getAllByName,
+                        InstantSource.system()));
     }
 
     /** What it needs of the server. */
@@ -66,7 +67,8 @@ public final class Pushing implements ServletContextListener {
             ScheduledExecutorService ticks,
             ThreadFactory threads,
             AllowedTargets allowed,
-            HostResolver resolver) {}
+            HostResolver resolver,
+            InstantSource clock) {}
 
     /** The same with parts of one's own. */
     public void start(BrokerSource source, Parts parts) {
@@ -117,7 +119,7 @@ public final class Pushing implements ServletContextListener {
                 parts.resolver(),
                 parts.allowed(),
                 parts.work(),
-                InstantSource.system(),
+                parts.clock(),
                 broker.shared(PushBoard.class, PushBoard::new),
                 broker.shared(Alarms.class, Alarms::new));
     }

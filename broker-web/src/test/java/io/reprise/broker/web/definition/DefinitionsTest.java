@@ -40,7 +40,8 @@ class DefinitionsTest {
                 .contains("\"definitionsVersion\": 1", "\"queueName\": \"q\"");
         Answer again = server.as("admin")
                 .call("PUT", VPN, BodyPublishers.ofString(export.text()), "Content-Type", "application/json");
-        assertThat(again.data().getInt("unchangedCount")).isEqualTo(1);
+        // The VPN, the queue, the dead message queue, and the default ACL profile and client username
+        assertThat(again.data().getInt("unchangedCount")).isEqualTo(5);
         assertThat(server.as("operator").get(ALL).text()).contains("other");
     }
 
@@ -92,7 +93,7 @@ class DefinitionsTest {
 
         Answer made = server.as("admin").json("PUT", path, document, "If-None-Match", "*");
         assertThat(made.status()).as(made.text()).isEqualTo(200);
-        assertThat(server.broker().fakeVpn("third").endpoint(EndpointKind.QUEUE, "q"))
+        assertThat(server.broker().administration("third").endpoint(EndpointKind.QUEUE, "q"))
                 .isPresent();
         Answer again = server.as("admin").json("PUT", path, document, "If-None-Match", "*");
         assertThat(again.status()).isEqualTo(412);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
@@ -24,8 +25,7 @@ class CatalogueOverHttpTest {
     @ParameterizedTest
     @EnumSource(ErrorCode.class)
     void isASempErrorOnThePathsOfManagement(ErrorCode code) {
-        server.as("admin").json("PUT", "SEMP/v2/config/msgVpns/default/queues/q", "{}");
-        server.vpn().beforeEachChange(endpoint -> {
+        server.spy().intercept(VpnAdministration.class, "createEndpoint", call -> {
             throw new BrokerException(code, TEXT);
         });
 
@@ -40,7 +40,7 @@ class CatalogueOverHttpTest {
     @ParameterizedTest
     @EnumSource(ErrorCode.class)
     void isAProblemDocumentElsewhere(ErrorCode code) {
-        server.vpn().answerPublishesWith(new CommitOutcome.Rejected(code, TEXT));
+        server.engine().failCommits(new CommitOutcome.Rejected(code, TEXT));
 
         Answer answer = server.as("client").post("rest/v1/default/TOPIC/a", "x");
 

@@ -3,15 +3,17 @@ package io.reprise.broker.web.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.vpn.HealthCheck;
-import io.reprise.broker.web.FakeBroker;
+import io.reprise.broker.web.TestEngine;
 import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponse.Status;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class HealthProceduresTest {
-    private final FakeBroker broker = new FakeBroker();
+    @AutoClose
+    private final TestEngine engine = new TestEngine();
 
     @Test
     void livesWithoutAskingAnything() {
@@ -33,7 +35,7 @@ class HealthProceduresTest {
 
     @Test
     void isNotReadyWhenOnePartDoesNotWorkAndTellsNobodyWhy() {
-        broker.reportHealth(new HealthCheck("database", false, "connection to db.internal refused"));
+        engine.broker().reportHealth(new HealthCheck("database", false, "connection to db.internal refused"));
 
         assertThat(ready().getStatus()).isEqualTo(Status.DOWN);
         assertThat(ready().getData().orElseThrow())
@@ -43,7 +45,7 @@ class HealthProceduresTest {
 
     @Test
     void isNotReadyWhenOnePartNeverStarted() {
-        broker.forgetHealth("adapter");
+        engine.hideHealth("adapter");
 
         assertThat(ready().getStatus()).isEqualTo(Status.DOWN);
         assertThat(ready().getData().orElseThrow()).containsEntry("adapter", "DOWN");
@@ -59,6 +61,6 @@ class HealthProceduresTest {
     }
 
     private HealthCheckResponse ready() {
-        return HealthProcedures.ready(new BrokerHealth(() -> broker).checks());
+        return HealthProcedures.ready(new BrokerHealth(engine::observed).checks());
     }
 }

@@ -2,6 +2,7 @@ package io.reprise.broker.web.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
@@ -53,7 +54,7 @@ class HealthTest {
     @ParameterizedTest
     @ValueSource(strings = {"adapter", "database", "committer.default"})
     void isNotReadyWhenOnePartNeverStarted(String part) {
-        server.broker().forgetHealth(part);
+        server.engine().hideHealth(part);
 
         Answer answer = server.as("monitor").get("health/ready");
 
@@ -77,12 +78,14 @@ class HealthTest {
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.header("Content-Type")).isEqualTo("text/plain;version=0.0.4;charset=utf-8");
-        assertThat(answer.text()).contains("reprise_up 1\n");
+        assertThat(answer.text()).contains("# TYPE reprise_", "vpn=\"default\"", "vpn=\"other\"");
     }
 
     @Test
     void hidesTheCauseOfAFaultBehindANumber() {
-        server.broker().failMetrics();
+        server.spy().intercept(Broker.class, "writeMetrics", call -> {
+            throw new IllegalStateException("secret of the inside");
+        });
 
         Answer answer = server.as("monitor").get("metrics");
 

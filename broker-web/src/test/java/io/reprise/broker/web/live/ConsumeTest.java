@@ -2,18 +2,18 @@ package io.reprise.broker.web.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.live.LiveEvent;
-import io.reprise.broker.model.live.LiveMessage;
-import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.live.LiveStart;
+import io.reprise.broker.model.live.LiveSubjects;
+import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.SubjectPosition;
+import io.reprise.broker.model.management.VpnAttributes;
+import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.Answer;
-import io.reprise.broker.web.FakeSubscription;
 import io.reprise.broker.web.HttpServer;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,19 +26,17 @@ class ConsumeTest {
     @RegisterExtension
     final HttpServer server = new HttpServer();
 
+    private final Subjects subjects = new Subjects(server.engine());
+
     @Test
     void givesTheSnapshotWithItsOwnPositionAndTheSubjectsHead() {
-        server.vpn().live().putSnapshot(FakeSubscription.message("/a", "142", 3, 9));
+        String snapshot = subjects.publishSnapshotBehindHead();
 
         Answer answer = server.as("client").get(CONSUME);
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.header("Cache-Control")).isEqualTo("no-store");
-        assertThat(answer.text())
-                .isEqualTo(("{'subject':'/a','messages':[{'message_type':'SNAPSHOT','content':'142','closure':'c3',"
-                                + "'retained':true,'compressed':false,'epoch':7,'seq':3,'qos':'GUARANTEED',"
-                                + "'head_epoch':7,'head_seq':9}]}")
-                        .replace('\'', '"'));
+        assertThat(answer.text()).isEqualTo("{\"subject\":\"/a\",\"messages\":[{" + snapshot + "}]}");
     }
 
     @ParameterizedTest
@@ -48,7 +46,7 @@ class ConsumeTest {
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.json().getJsonArray("messages")).isEmpty();
-        assertThat(server.vpn().live().subscriptions()).isEmpty();
+        assertThat(subjects.subscriptions()).isEmpty();
     }
 
     @Test
@@ -56,28 +54,26 @@ class ConsumeTest {
         Message direct = Message.to(TopicName.of("/a"))
                 .deliveryMode(DeliveryMode.DIRECT)
                 .contentType("image/png")
+                .retained(true)
                 .bytes(new byte[] {1, -1})
                 .build();
-        server.vpn()
-                .live()
-                .putSnapshot(
-                        new LiveMessage(direct, false, SubjectPosition.NONE, SubjectPosition.NONE, 1_700_000_000_000L));
+        subjects.live().publish(direct);
 
         Answer answer = server.as("client").get(CONSUME);
 
         assertThat(answer.text())
                 .contains("\"content\":\"Af8=\",\"encoding\":\"base64\",\"content_type\":\"image/png\"")
-                .contains("\"closure\":\"1700000000000\"", "\"retained\":false", "\"qos\":\"STANDARD\"")
+                .contains("\"closure\":\"1700000000123\"", "\"retained\":true", "\"qos\":\"STANDARD\"")
                 .doesNotContain("head_seq");
     }
 
     @Test
     void givesTheNewestOfTheHistory() {
-        server.vpn().live().onSubscribe(subscription -> {
-            subscription.give(LiveMessageType.HISTORICAL, FakeSubscription.message("/a", "1", 1, 2), 0, 0);
-            subscription.give(LiveMessageType.HISTORICAL, FakeSubscription.message("/a", "2", 2, 2), 0, 0);
-            subscription.give(new LiveEvent.Begun(17));
-            subscription.giveUpdate("/a", 3);
+        subjects.publish("/a", "0", "1", "2");
+        server.spy().intercept(LiveSubjects.class, "subscribe", call -> {
+            Object subscription = call.proceed();
+            subjects.publish("/a", "an update that is not part of the history");
+            return subscription;
         });
 
         Answer answer = server.as("client").get(CONSUME + "&history=2");
@@ -87,7 +83,7 @@ class ConsumeTest {
                         + message.asJsonObject().getString("content"))
                 .containsExactly("HISTORICAL1", "HISTORICAL2");
         assertThat(answer.json().containsKey("status")).isFalse();
-        FakeSubscription subscription = server.vpn().live().subscriptions().get(0);
+        Subjects.Subscribed subscription = subjects.subscriptions().get(0);
         assertThat(subscription.request().start()).isEqualTo(new LiveStart.History(2));
         assertThat(subscription.isClosed()).isTrue();
     }
@@ -95,29 +91,27 @@ class ConsumeTest {
     @ParameterizedTest
     @CsvSource({"true, DATA_SYNC", "false, DATA_RESYNC"})
     void givesWhatCameAfterAPositionAndSaysWhetherThatIsAll(boolean complete, String status) {
-        server.vpn().live().onSubscribe(subscription -> {
-            subscription.give(LiveMessageType.RECOVERED, FakeSubscription.message("/a", "3", 3, 3), 0, 3);
-            subscription.give(new LiveEvent.Recovered(complete));
-            subscription.give(new LiveEvent.Begun(17));
-        });
+        subjects.publish("/a", "1", "2", "3");
+        long epoch = subjects.epoch("/a");
+        if (!complete) {
+            subjects.expireHistory();
+        }
 
-        Answer answer = server.as("client").get(CONSUME + "&epoch=7&seq=2");
+        Answer answer = server.as("client").get(CONSUME + "&epoch=" + epoch + "&seq=2");
 
         assertThat(answer.json().getJsonArray("messages")).hasSize(1);
         assertThat(answer.json().getString("status")).isEqualTo(status);
-        assertThat(server.vpn().live().requests().get(0).start())
-                .isEqualTo(new LiveStart.AfterPosition(new SubjectPosition(7, 2)));
+        assertThat(subjects.subscriptions().get(0).request().start())
+                .isEqualTo(new LiveStart.AfterPosition(new SubjectPosition(epoch, 2)));
     }
 
     @Test
     void waitsForABeginningThatComesLater() throws Exception {
-        server.vpn()
-                .live()
-                .onSubscribe(subscription -> new Thread(() -> {
-                            subscription.giveUpdate("/a", 3);
-                            subscription.give(new LiveEvent.Begun(17));
-                        })
-                        .start());
+        subjects.publish("/a", "1");
+        server.spy().intercept(LiveSubscription.class, "poll", call -> {
+            server.spy().restore(LiveSubscription.class, "poll");
+            return null;
+        });
 
         Answer answer = server.as("client").get(CONSUME + "&history=5");
 
@@ -126,18 +120,22 @@ class ConsumeTest {
 
     @Test
     void answers503WhenTheVpnGoesDownMeanwhile() {
-        server.vpn().live().onSubscribe(subscription -> subscription.end("the VPN went down"));
+        server.spy().intercept(LiveSubscription.class, "poll", call -> {
+            subjects.subscriptions().get(0).end("the VPN went down");
+            ((LiveSubscription) call.target()).close(); // discards the events that were ready
+            return call.proceed();
+        });
 
         Answer answer = server.as("client").get(CONSUME + "&history=5");
 
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.json().getString("detail")).contains("the VPN went down");
-        assertThat(server.vpn().live().subscriptions().get(0).isClosed()).isTrue();
+        assertThat(subjects.subscriptions().get(0).isClosed()).isTrue();
     }
 
     @Test
     void answers503WhileTheVpnIsNotServed() {
-        server.vpn().live().refuseWith(ErrorCode.VPN_DOWN);
+        server.broker().close(Duration.ZERO);
 
         assertThat(server.as("client").get(CONSUME).status()).isEqualTo(503);
         assertThat(server.as("client").get(CONSUME + "&history=1").status()).isEqualTo(503);
@@ -145,19 +143,18 @@ class ConsumeTest {
 
     @Test
     void refusesAnAnswerThatIsTooLarge() {
-        byte[] large = new byte[SubjectContent.MAX_BYTES / 2 + 1];
+        byte[] large = new byte[SubjectContent.MAX_BYTES / 3 + 1];
         Message message = Message.to(TopicName.of("/a")).bytes(large).build();
-        LiveMessage live = new LiveMessage(message, true, SubjectPosition.NONE, SubjectPosition.NONE, 1);
-        server.vpn().live().onSubscribe(subscription -> {
-            subscription.give(LiveMessageType.HISTORICAL, live, 0, 0);
-            subscription.give(LiveMessageType.HISTORICAL, live, 0, 0);
-        });
+        server.vpn().changeVpn(VpnSettings.DEFAULTS.with(VpnAttributes.MAX_CACHE_BYTES, 2L * SubjectContent.MAX_BYTES), -1);
+        for (int i = 0; i < 3; i++) {
+            server.engine().publish(message);
+        }
 
-        Answer answer = server.as("client").get(CONSUME + "&history=2");
+        Answer answer = server.as("client").get(CONSUME + "&history=3");
 
         assertThat(answer.status()).isEqualTo(413);
         assertThat(answer.json().getString("detail")).contains("/rest/subscribe");
-        assertThat(server.vpn().live().subscriptions().get(0).isClosed()).isTrue();
+        assertThat(subjects.subscriptions().get(0).isClosed()).isTrue();
     }
 
     @ParameterizedTest
@@ -184,7 +181,7 @@ class ConsumeTest {
                 .as(answer.text())
                 .isEqualTo(problem);
         assertThat(answer.header("Content-Type")).isEqualTo("application/problem+json");
-        assertThat(server.vpn().live().subscriptions()).isEmpty();
+        assertThat(subjects.subscriptions()).isEmpty();
     }
 
     @Test

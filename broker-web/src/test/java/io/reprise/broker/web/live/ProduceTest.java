@@ -8,7 +8,6 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.web.Answer;
-import io.reprise.broker.web.FakeSubscription;
 import io.reprise.broker.web.HttpServer;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
@@ -57,8 +56,8 @@ class ProduceTest {
     void publishesInAnotherVpn() {
         server.as("client").post(PRODUCE + "&vpn=other", "142");
 
-        assertThat(server.broker().fakeVpn("other").published()).hasSize(1);
-        assertThat(server.vpn().published()).isEmpty();
+        assertThat(server.broker().administration("other").snapshot("/Stocks/NYSE/IBM")).isPresent();
+        assertThat(server.vpn().snapshot("/Stocks/NYSE/IBM")).isEmpty();
     }
 
     @Test
@@ -66,9 +65,9 @@ class ProduceTest {
         Answer answer = server.as("client").post(PRODUCE + "&qos=standard", "142");
 
         assertThat(answer.json().getString("status")).isEqualTo("OK");
-        assertThat(server.vpn().published()).isEmpty();
-        assertThat(server.vpn().live().published()).hasSize(1);
-        Message message = server.vpn().live().published().get(0);
+        assertThat(server.engine().published()).isEmpty();
+        assertThat(server.engine().publishedDirect()).hasSize(1);
+        Message message = server.engine().publishedDirect().get(0);
         assertThat(message.deliveryMode()).isEqualTo(DeliveryMode.DIRECT);
         assertThat(message.retained()).isTrue();
     }
@@ -85,11 +84,11 @@ class ProduceTest {
                         "Content-Type",
                         "application/octet-stream");
 
-        assertThat(server.vpn().published())
+        assertThat(server.engine().published())
                 .extracting(Message::bodyKind)
                 .containsExactly(BodyKind.TEXT, BodyKind.TEXT, BodyKind.BYTES);
-        assertThat(server.vpn().published().get(0).contentType()).isNull();
-        assertThat(server.vpn().published().get(1).contentType()).isEqualTo("application/json");
+        assertThat(server.engine().published().get(0).contentType()).isNull();
+        assertThat(server.engine().published().get(1).contentType()).isEqualTo("application/json");
     }
 
     @ParameterizedTest
@@ -102,7 +101,7 @@ class ProduceTest {
         "MESSAGE_TOO_BIG,      413, MESSAGE_SIZE_LIMIT_EXCEEDED, ''"
     })
     void saysWhyAMessageIsNowhere(ErrorCode code, int httpStatus, String status, String retryAfter) {
-        server.vpn().answerPublishesWith(new CommitOutcome.Rejected(code, "queue 'q': no"));
+        server.engine().failCommits(new CommitOutcome.Rejected(code, "queue 'q': no"));
 
         Answer answer = server.as("client").post(PRODUCE + "&closure=1", "142");
 
@@ -116,7 +115,7 @@ class ProduceTest {
 
     @Test
     void doesNotInviteToRepeatWhatMayBeStored() {
-        server.vpn().answerPublishesWith(new CommitOutcome.Unknown("lost the database"));
+        server.engine().failCommits(new CommitOutcome.Unknown("lost the database"));
 
         Answer answer = server.as("client").post(PRODUCE, "142");
 
@@ -142,7 +141,7 @@ class ProduceTest {
         assertThat(answer.status()).isEqualTo(403);
         assertThat(answer.json().getString("status")).isEqualTo("DENY");
         assertThat(answer.json().getString("closure")).isEqualTo("1");
-        assertThat(server.vpn().published()).isEmpty();
+        assertThat(server.engine().published()).isEmpty();
     }
 
     @ParameterizedTest
@@ -167,7 +166,7 @@ class ProduceTest {
         assertThat(answer.status()).as(answer.text()).isEqualTo(code.equals("not-found") ? 404 : 400);
         assertThat(answer.header("Content-Type")).isEqualTo("application/problem+json");
         assertThat(answer.json().getString("code")).isEqualTo(code);
-        assertThat(server.vpn().published()).isEmpty();
+        assertThat(server.engine().published()).isEmpty();
     }
 
     @Test
@@ -177,12 +176,12 @@ class ProduceTest {
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.json().getString("code")).isEqualTo("invalid-parameter");
         assertThat(answer.json().getString("detail")).contains("content", "empty");
-        assertThat(server.vpn().published()).isEmpty();
+        assertThat(server.engine().published()).isEmpty();
     }
 
     @Test
     void deletesASnapshot() {
-        server.vpn().live().putSnapshot(FakeSubscription.message("/a", "1", 1, 1));
+        new Subjects(server.engine()).publish("/a", "1");
 
         Answer first = server.as("client").delete("rest/snapshot?subject=/a");
         Answer again = server.as("client").delete("rest/snapshot?subject=/a");
@@ -194,7 +193,7 @@ class ProduceTest {
 
     @Test
     void deletesNoSnapshotForOthersOrOfABadSubject() {
-        server.vpn().live().putSnapshot(FakeSubscription.message("/a", "1", 1, 1));
+        new Subjects(server.engine()).publish("/a", "1");
 
         assertThat(server.as("monitor").delete("rest/snapshot?subject=/a").status())
                 .isEqualTo(403);
@@ -209,7 +208,7 @@ class ProduceTest {
     }
 
     private Message stored() {
-        assertThat(server.vpn().published()).hasSize(1);
-        return server.vpn().published().get(0);
+        assertThat(server.engine().published()).hasSize(1);
+        return server.engine().published().get(0);
     }
 }

@@ -19,6 +19,7 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     private final BlockingQueue<String> frames = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final CompletableFuture<Integer> closed = new CompletableFuture<>();
     private final StringBuilder begun = new StringBuilder();
     private @Nullable WebSocket socket;
@@ -37,12 +38,17 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
         Objects.requireNonNull(socket).sendText(frame.replace('\'', '"'), true).join();
     }
 
-    /** The next frame that is no sign of life, waited for. */
+    /** Waits for the next frame that belongs to a subscription. These are kept apart from replies, which they can overtake. */
+    JsonObject nextEvent() throws InterruptedException {
+        return Json.createReader(new StringReader(events.take())).readObject();
+    }
+
+    /** Waits for the next reply. */
     JsonObject next() throws InterruptedException {
         return Json.createReader(new StringReader(nextText())).readObject();
     }
 
-    /** The next frame, whatever it is. */
+    /** Waits for the next reply or keep-alive. */
     String nextOfAny() throws InterruptedException {
         return frames.take();
     }
@@ -65,7 +71,7 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
     public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence data, boolean last) {
         begun.append(data);
         if (last) {
-            frames.add(begun.toString());
+            (begun.indexOf("\"subscription\":") < 0 ? frames : events).add(begun.toString());
             begun.setLength(0);
         }
         from.request(1);

@@ -1,12 +1,10 @@
 package io.reprise.broker.web.live;
 
+import static io.reprise.broker.web.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.live.LiveEvent;
-import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.BodyKind;
@@ -15,13 +13,13 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.web.Answer;
-import io.reprise.broker.web.FakeSubscription;
-import io.reprise.broker.web.FakeVpn;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.settings.WebSettings;
 import jakarta.json.JsonObject;
 import java.net.http.WebSocketHandshakeException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -36,29 +34,28 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(60)
 class SocketTest {
     @RegisterExtension
-    final HttpServer server = new HttpServer(2);
+    final HttpServer server = new HttpServer();
+
+    private final Subjects subjects = new Subjects(server.engine());
 
     @Test
     void streamsManySubjectsOverOneConnection() throws Exception {
+        String members = subjects.publishSnapshotBehindHead();
         try (SocketClient client = SocketClient.open(server.as("client"), "")) {
             client.send("{'type':'subscribe','id':1,'subject':'/a'}");
             String subscribedA = client.nextText();
+            String snapshot = client.nextEvent().toString();
+            String begun = client.nextEvent().toString();
             client.send("{'type':'subscribe','subject':'/b/*','history':2,'conflate':100}");
             String subscribedB = client.nextText();
-            subscription(0).give(LiveMessageType.SNAPSHOT, FakeSubscription.message("/a", "142", 3, 9), 0, 0);
-            String snapshot = client.nextText();
-            subscription(0).give(new LiveEvent.Begun(9));
-            String begun = client.nextText();
-            subscription(1).giveUpdate("/b/x", 10);
-            String update = client.nextText();
+            assertThat(statusOf(client, "/b/*")).isEqualTo("LIVE");
+            subjects.publish("/b/x", "u10");
+            String update = client.nextEvent().toString();
 
             assertThat(subscribedA).isEqualTo(json("{'type':'status','id':1,'subject':'/a','status':'SUBSCRIBED'}"));
             assertThat(subscribedB).isEqualTo(json("{'type':'status','subject':'/b/*','status':'SUBSCRIBED'}"));
             assertThat(snapshot)
-                    .isEqualTo(json(
-                            "{'type':'message','subscription':'/a','subject':'/a','message_type':'SNAPSHOT','content':'142',"
-                                    + "'closure':'c3','retained':true,'compressed':false,'epoch':7,'seq':3,'qos':'GUARANTEED',"
-                                    + "'head_epoch':7,'head_seq':9}"));
+                    .isEqualTo(json("{'type':'message','subscription':'/a','subject':'/a'," + members + "}"));
             assertThat(begun)
                     .isEqualTo(
                             json("{'type':'status','subscription':'/a','status':'LIVE','position':'" + id(9) + "'}"));
@@ -73,25 +70,23 @@ class SocketTest {
 
     @Test
     void recoversBehindAPosition() throws Exception {
-        server.vpn().live().onSubscribe(subscription -> {
-            subscription.give(new LiveEvent.Recovered(true));
-            subscription.give(new LiveEvent.Begun(20));
-        });
+        subjects.publish("/b", "1", "2", "3");
+        subjects.publish("/a", "4");
+        long epoch = subjects.epoch("/b");
         try (SocketClient client = SocketClient.open(server.as("client"), "")) {
-            client.send("{'type':'subscribe','subject':'/a','position':'" + id(17) + "'}");
+            client.send("{'type':'subscribe','subject':'/a','position':'" + id(4) + "'}");
             assertThat(statusOf(client, "/a")).isEqualTo("DATA_SYNC");
-            client.send("{'type':'subscribe','subject':'/b','epoch':7,'seq':3}");
+            client.send("{'type':'subscribe','subject':'/b','epoch':" + epoch + ",'seq':3}");
             assertThat(statusOf(client, "/b")).isEqualTo("DATA_SYNC");
-            assertThat(subscription(0).request().start()).isEqualTo(new LiveStart.AfterMessage(17));
+            assertThat(subscription(0).request().start()).isEqualTo(new LiveStart.AfterMessage(4));
             assertThat(subscription(1).request().start())
-                    .isEqualTo(new LiveStart.AfterPosition(new SubjectPosition(7, 3)));
+                    .isEqualTo(new LiveStart.AfterPosition(new SubjectPosition(epoch, 3)));
         }
     }
 
     @Test
     void doesNotRecoverBehindAPositionOfAnotherOrigin() throws Exception {
-        server.vpn().live().onSubscribe(subscription -> subscription.give(new LiveEvent.Begun(20)));
-        String foreign = new ReplicationGroupMsgId(FakeVpn.ORIGIN + 1, 17).format();
+        String foreign = new ReplicationGroupMsgId(server.vpn().vpn().origin() + 1, 17).format();
         try (SocketClient client = SocketClient.open(server.as("client"), "")) {
             client.send("{'type':'subscribe','subject':'/a','position':'" + foreign + "'}");
 
@@ -100,12 +95,9 @@ class SocketTest {
         }
     }
 
-    /** The status of a subscription that comes after the answer to the frame, in whatever order the two come. */
     private static String statusOf(SocketClient client, String subject) throws InterruptedException {
-        JsonObject frame = client.next();
-        while (!subject.equals(frame.getString("subscription", ""))) {
-            frame = client.next();
-        }
+        JsonObject frame = client.nextEvent();
+        assertThat(frame.getString("subscription")).isEqualTo(subject);
         return frame.getString("status");
     }
 
@@ -117,7 +109,7 @@ class SocketTest {
 
             assertThat(client.next().getString("status")).isEqualTo("SUBSCRIBED");
             assertThat(client.next().getString("status")).isEqualTo("SUBSCRIBED");
-            assertThat(server.vpn().live().subscriptions()).hasSize(1);
+            assertThat(subjects.subscriptions()).hasSize(1);
         }
     }
 
@@ -133,7 +125,7 @@ class SocketTest {
             assertThat(subscription(0).isClosed()).isTrue();
             client.send("{'type':'subscribe','subject':'/a'}");
             client.next();
-            assertThat(server.vpn().live().subscriptions()).hasSize(2);
+            assertThat(subjects.subscriptions()).hasSize(2);
         }
     }
 
@@ -150,11 +142,11 @@ class SocketTest {
                     .isEqualTo(json("{'type':'status','id':7,'subject':'/a','closure':'" + HttpServer.NOW.toEpochMilli()
                             + "','status':'OK'}"));
             assertThat(direct).isEqualTo(json("{'type':'status','subject':'/a','closure':'c','status':'OK'}"));
-            Message first = server.vpn().published().get(0);
+            Message first = server.engine().published().get(0);
             assertThat(first.deliveryMode()).isEqualTo(DeliveryMode.PERSISTENT);
             assertThat(first.retained()).isFalse();
             assertThat(first.bodyKind()).isEqualTo(BodyKind.TEXT);
-            Message second = server.vpn().live().published().get(0);
+            Message second = server.engine().publishedDirect().get(0);
             assertThat(second.deliveryMode()).isEqualTo(DeliveryMode.DIRECT);
             assertThat(second.retained()).isTrue();
             assertThat(second.body()).containsExactly(1, -1);
@@ -163,7 +155,7 @@ class SocketTest {
 
     @Test
     void saysWhyAMessageIsNowhere() throws Exception {
-        server.vpn().answerPublishesWith(new CommitOutcome.Rejected(ErrorCode.MESSAGE_TOO_BIG, "queue 'q': no"));
+        server.engine().failCommits(new CommitOutcome.Rejected(ErrorCode.MESSAGE_TOO_BIG, "queue 'q': no"));
         try (SocketClient client = SocketClient.open(server.as("client"), "")) {
             client.send("{'type':'publish','id':7,'subject':'/a','content':'142','closure':'c'}");
 
@@ -204,7 +196,7 @@ class SocketTest {
             assertThat(refusal.getString("status")).isEqualTo("REFUSED");
             assertThat(refusal.getString("code")).as(refusal.toString()).isEqualTo(code);
             assertThat(client.next().getString("status")).isEqualTo("SUBSCRIBED");
-            assertThat(server.vpn().published()).isEmpty();
+            assertThat(server.engine().published()).isEmpty();
         }
     }
 
@@ -228,13 +220,13 @@ class SocketTest {
     void closesSoThatTheClientRecoversWhenTheBrokerEndsOneSubscription() throws Exception {
         try (SocketClient client = SocketClient.open(server.as("client"), "")) {
             client.send("{'type':'subscribe','subject':'/a'}");
-            client.next();
+            assertThat(statusOf(client, "/a")).isEqualTo("LIVE");
             client.send("{'type':'subscribe','subject':'/b'}");
-            client.next();
-            subscription(0).giveUpdate("/a", 1);
+            assertThat(statusOf(client, "/b")).isEqualTo("LIVE");
+            subjects.publish("/a", "u1");
             subscription(0).end("did not keep up");
 
-            assertThat(client.next().getString("content")).isEqualTo("u1");
+            assertThat(client.nextEvent().getString("content")).isEqualTo("u1");
             assertThat(client.closeCode()).isEqualTo(1013);
             await().until(() -> subscription(0).isClosed() && subscription(1).isClosed());
         }
@@ -266,14 +258,14 @@ class SocketTest {
         int count = 3_000;
         try (SocketClient client = SocketClient.open(server.as("client"), "")) {
             client.send("{'type':'subscribe','subject':'/a'}");
-            client.next();
-            Thread giver = new Thread(() -> IntStream.rangeClosed(1, count)
-                    .forEach(seq -> subscription(0).giveUpdate("/a", seq)));
-            giver.start();
+            assertThat(statusOf(client, "/a")).isEqualTo("LIVE");
 
             List<Integer> seqs = new ArrayList<>();
             for (int i = 0; i < count; i++) {
-                seqs.add(client.next().getInt("seq"));
+                if (i % 500 == 0) { // in batches that fit the subscriber's buffer
+                    subjects.publish("/a", Collections.nCopies(500, "x").toArray(String[]::new));
+                }
+                seqs.add(client.nextEvent().getInt("seq"));
             }
 
             assertThat(seqs).isEqualTo(IntStream.rangeClosed(1, count).boxed().toList());
@@ -282,6 +274,7 @@ class SocketTest {
 
     @Test
     void refusesMoreConnectionsThanThereMayBe() throws Exception {
+        server.redeploy(WebSettings.DEFAULTS.withMaxConnections(2));
         try (SocketClient first = SocketClient.open(server.as("client"), "");
                 SocketClient second = SocketClient.open(server.as("client"), "")) {
             first.send("{'type':'subscribe','subject':'/a'}");
@@ -315,8 +308,8 @@ class SocketTest {
             client.send("{'type':'subscribe','subject':'/a'}");
             client.next();
 
-            assertThat(server.broker().fakeVpn("other").live().subscriptions()).hasSize(1);
-            assertThat(server.vpn().live().subscriptions()).isEmpty();
+            await().until(() -> server.broker().vpn("other").live().statistics().subscribers() == 1);
+            assertThat(subjects.live().statistics().subscribers()).isZero();
         }
     }
 
@@ -328,15 +321,15 @@ class SocketTest {
         return handshake.getResponse().statusCode();
     }
 
-    private FakeSubscription subscription(int index) {
-        return server.vpn().live().subscriptions().get(index);
+    private Subjects.Subscribed subscription(int index) {
+        return subjects.subscriptions().get(index);
     }
 
     private static String json(String text) {
         return text.replace('\'', '"');
     }
 
-    private static String id(long msgId) {
-        return new ReplicationGroupMsgId(FakeVpn.ORIGIN, msgId).format();
+    private String id(long msgId) {
+        return server.engine().id(msgId).format();
     }
 }

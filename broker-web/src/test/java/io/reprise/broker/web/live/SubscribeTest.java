@@ -1,18 +1,20 @@
 package io.reprise.broker.web.live;
 
+import static io.reprise.broker.web.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.live.LiveEvent;
-import io.reprise.broker.model.live.LiveMessageType;
+import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
+import io.reprise.broker.model.live.LiveSubjects;
+import io.reprise.broker.model.message.DeliveryMode;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.Answer;
-import io.reprise.broker.web.FakeSubscription;
-import io.reprise.broker.web.FakeVpn;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.live.EventSource.Event;
+import io.reprise.broker.web.settings.WebSettings;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.net.URI;
@@ -34,19 +36,18 @@ class SubscribeTest {
     private static final String SUBSCRIBE = "rest/subscribe?subject=/a";
 
     @RegisterExtension
-    final HttpServer server = new HttpServer(5);
+    final HttpServer server = new HttpServer();
+
+    private final Subjects subjects = new Subjects(server.engine());
 
     @Test
     void beginsWithTheSnapshotAndGoesOnLive() throws Exception {
-        server.vpn().live().onSubscribe(subscription -> {
-            subscription.give(LiveMessageType.SNAPSHOT, FakeSubscription.message("/a", "142", 3, 9), 0, 0);
-            subscription.give(new LiveEvent.Begun(9));
-        });
+        String members = subjects.publishSnapshotBehindHead();
 
         try (EventSource events = EventSource.open(server.as("client"), SUBSCRIBE)) {
             Event snapshot = events.next();
             Event begun = events.next();
-            subscription().giveUpdate("/a", 10);
+            subjects.publish("/a", "u10");
             Event update = events.next();
 
             assertThat(events.response().statusCode()).isEqualTo(200);
@@ -55,12 +56,7 @@ class SubscribeTest {
             assertThat(events.response().headers().firstValue("Cache-Control")).hasValue("no-store");
             assertThat(snapshot.name()).isEqualTo("SNAPSHOT");
             assertThat(snapshot.id()).isEmpty();
-            assertThat(snapshot.data())
-                    .isEqualTo(
-                            ("{'subject':'/a','message_type':'SNAPSHOT','content':'142','closure':'c3','retained':true,"
-                                            + "'compressed':false,'epoch':7,'seq':3,'qos':'GUARANTEED',"
-                                            + "'head_epoch':7,'head_seq':9}")
-                                    .replace('\'', '"'));
+            assertThat(snapshot.data()).isEqualTo("{\"subject\":\"/a\"," + members + "}");
             assertThat(begun).isEqualTo(new Event("LIVE", id(9), "{}"));
             assertThat(update.name()).isEqualTo("UPDATE");
             assertThat(update.id()).isEqualTo(id(10));
@@ -84,43 +80,48 @@ class SubscribeTest {
     @ParameterizedTest
     @CsvSource({"true, DATA_SYNC", "false, DATA_RESYNC"})
     void recoversBehindTheLastEventAndSaysHowThatWent(boolean complete, String status) throws Exception {
-        server.vpn().live().onSubscribe(subscription -> {
-            subscription.give(LiveMessageType.RECOVERED, FakeSubscription.message("/a", "x", 8, 8), 0, 18);
-            subscription.give(new LiveEvent.Recovered(complete));
-            subscription.give(new LiveEvent.Begun(20));
-        });
+        subjects.publish("/a", "seen", "missed");
+        subjects.publish("/b", "unrelated");
+        if (!complete) {
+            subjects.expireHistory();
+        }
 
         try (EventSource events =
-                EventSource.open(server.as("client"), SUBSCRIBE + "&history=3", "Last-Event-ID", id(17))) {
+                EventSource.open(server.as("client"), SUBSCRIBE + "&history=3", "Last-Event-ID", id(1))) {
             Event recovered = events.next();
             Event begun = events.next();
 
-            assertThat(recovered.name()).isEqualTo("RECOVERED");
-            assertThat(recovered.id()).isEqualTo(id(18));
-            assertThat(begun).isEqualTo(new Event(status, id(20), "{}"));
+            assertThat(recovered.name()).isEqualTo(complete ? "RECOVERED" : "SNAPSHOT");
+            assertThat(recovered.id()).isEqualTo(complete ? id(2) : "");
+            assertThat(begun).isEqualTo(new Event(status, id(3), "{}"));
         }
-        assertThat(subscription().request().start()).isEqualTo(new LiveStart.AfterMessage(17));
+        assertThat(subscription().request().start()).isEqualTo(new LiveStart.AfterMessage(1));
     }
 
     @Test
     void doesNotRecoverBehindAnEventOfAnotherOrigin() throws Exception {
-        server.vpn().live().onSubscribe(subscription -> subscription.give(new LiveEvent.Begun(20)));
-        String foreign = new ReplicationGroupMsgId(FakeVpn.ORIGIN + 1, 17).format();
+        subjects.publish("/b", "1", "2");
+        String foreign = new ReplicationGroupMsgId(server.vpn().vpn().origin() + 1, 17).format();
 
         try (EventSource events = EventSource.open(server.as("client"), SUBSCRIBE, "Last-Event-ID", foreign)) {
-            assertThat(events.next()).isEqualTo(new Event("DATA_RESYNC", id(20), "{}"));
+            assertThat(events.next()).isEqualTo(new Event("DATA_RESYNC", id(2), "{}"));
         }
         assertThat(subscription().request().start()).isEqualTo(new LiveStart.Snapshot());
     }
 
     @Test
     void saysHowManyDirectMessagesWereLost() throws Exception {
-        server.vpn()
-                .live()
-                .onSubscribe(subscription ->
-                        subscription.give(LiveMessageType.UPDATE, FakeSubscription.message("/a", "x", 8, 8), 4, 0));
+        Message direct = Message.to(TopicName.of("/a")).deliveryMode(DeliveryMode.DIRECT).text("x").build();
+        server.spy().intercept(LiveSubjects.class, "subscribe", call -> {
+            Object subscription = call.proceed();
+            for (int i = 0; i < LiveRequest.DEFAULT_BUFFER_MESSAGES + 4; i++) {
+                subjects.live().publish(direct);
+            }
+            subjects.awaitDispatch();
+            return subscription;
+        });
 
-        try (EventSource events = EventSource.open(server.as("client"), SUBSCRIBE)) {
+        try (EventSource events = openLive()) {
             assertThat(events.next().data()).contains("\"discarded_before\":4");
         }
     }
@@ -128,32 +129,29 @@ class SubscribeTest {
     @Test
     void keepsOrderThroughThousandsOfEventsLargeAndSmall() throws Exception {
         int count = 5_000;
-        try (EventSource events = EventSource.open(server.as("client"), SUBSCRIBE)) {
-            FakeSubscription subscription = subscription();
-            Thread giver = new Thread(() -> IntStream.rangeClosed(1, count)
-                    .forEach(seq -> subscription.give(
-                            LiveMessageType.UPDATE,
-                            FakeSubscription.message("/a", "x".repeat(seq % 100 == 0 ? 50_000 : 10), seq, seq),
-                            0,
-                            seq)));
-            giver.start();
-
+        String[] batch = IntStream.rangeClosed(1, 500) // fits the subscriber's buffer
+                .mapToObj(seq -> "x".repeat(seq % 100 == 0 ? 50_000 : 10))
+                .toArray(String[]::new);
+        try (EventSource events = openLive()) {
             List<String> ids = new ArrayList<>();
             for (int i = 0; i < count; i++) {
+                if (i % batch.length == 0) {
+                    subjects.publish("/a", batch);
+                }
                 ids.add(events.next().id());
             }
 
             assertThat(ids)
                     .isEqualTo(IntStream.rangeClosed(1, count)
-                            .mapToObj(SubscribeTest::id)
+                            .mapToObj(this::id)
                             .toList());
         }
     }
 
     @Test
     void endsWhenTheBrokerEndsTheSubscriptionAfterWhatCameBefore() throws Exception {
-        try (EventSource events = EventSource.open(server.as("client"), SUBSCRIBE)) {
-            subscription().giveUpdate("/a", 1);
+        try (EventSource events = openLive()) {
+            subjects.publish("/a", "u1");
             subscription().end("the VPN went down");
 
             assertThat(events.next().name()).isEqualTo("UPDATE");
@@ -166,9 +164,10 @@ class SubscribeTest {
     void showsThatItLivesAtTheBeginningAndEachTimeItIsTime() throws Exception {
         try (EventSource events = EventSource.open(server.as("client"), SUBSCRIBE)) {
             events.awaitComment();
+            assertThat(events.next().name()).isEqualTo("LIVE");
             server.tick();
             events.awaitComment();
-            subscription().giveUpdate("/a", 1);
+            subjects.publish("/a", "u1");
 
             assertThat(events.next().id()).isEqualTo(id(1));
         }
@@ -177,17 +176,17 @@ class SubscribeTest {
     @Test
     void unsubscribesWhenTheClientIsGone() throws Exception {
         EventSource.open(server.as("client"), SUBSCRIBE).close();
-        FakeSubscription subscription = subscription();
+        Subjects.Subscribed subscription = subscription();
 
         await().until(() -> {
-            subscription.giveUpdate("/a", 1);
+            subjects.publish("/a", "u1");
             return subscription.isClosed();
         });
     }
 
     @Test
     void endsWhenTheApplicationStops() throws Exception {
-        try (EventSource events = EventSource.open(server.as("client"), SUBSCRIBE)) {
+        try (EventSource events = openLive()) {
             server.undeploy();
 
             assertThat(events.nextOrEnd()).isNull();
@@ -197,27 +196,23 @@ class SubscribeTest {
 
     @Test
     void leavesOthersAloneWhenOneDoesNotReadAndPollsNoMoreThanItTakes() throws Exception {
-        try (Socket stalled = openAndNeverRead(SUBSCRIBE);
-                EventSource other = EventSource.open(server.as("client"), SUBSCRIBE)) {
-            await().until(() -> server.vpn().live().subscriptions().size() == 2);
-            FakeSubscription first = server.vpn().live().subscriptions().get(0);
-            FakeSubscription second = server.vpn().live().subscriptions().get(1);
-            boolean firstIsStalled = first.request().clientName().startsWith("admin");
-            FakeSubscription ofStalled = firstIsStalled ? first : second;
-            FakeSubscription ofOther = firstIsStalled ? second : first;
-            String large = "x".repeat(100_000);
+        try (EventSource other = openLive();
+                Socket stalled = openAndNeverRead("rest/subscribe?subject=/large")) {
+            await().until(() -> subjects.subscriptions().size() == 2);
+            Subjects.Subscribed ofStalled = subjects.subscriptions().get(1);
+
             for (int seq = 1; seq <= 200; seq++) {
-                ofStalled.give(LiveMessageType.UPDATE, FakeSubscription.message("/a", large, seq, seq), 0, seq);
+                subjects.publish("/large", "x".repeat(100_000));
+                if (seq % 10 == 0) { // a stream that polled regardless of its connection would keep up
+                    server.awaitIdle();
+                    subjects.publish("/a", "u" + seq);
+                    assertThat(other.next().data()).contains("\"u" + seq + "\"");
+                }
             }
-            await().during(Duration.ofMillis(200)).until(() -> ofStalled.unread() > 100);
 
-            ofOther.giveUpdate("/a", 1);
-            assertThat(other.next().id()).isEqualTo(id(1));
-
-            ofStalled.end("did not keep up");
             await().until(ofStalled::isClosed);
-            ofOther.giveUpdate("/a", 2);
-            assertThat(other.next().id()).isEqualTo(id(2));
+            assertThat(ofStalled.stream().endReason()).contains("did not keep up");
+            assertThat(server.vpn().client(ofStalled.request().clientName()).liveMsgs()).isLessThan(100);
         }
     }
 
@@ -237,6 +232,7 @@ class SubscribeTest {
 
     @Test
     void refusesMoreConnectionsThanThereMayBeAndTakesThemAgainWhenOthersHaveGone() throws Exception {
+        server.redeploy(WebSettings.DEFAULTS.withMaxConnections(5));
         List<EventSource> open = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             open.add(EventSource.open(server.as("client"), SUBSCRIBE));
@@ -252,15 +248,17 @@ class SubscribeTest {
         for (EventSource events : open) {
             events.close();
         }
-        server.vpn().live().subscriptions().forEach(subscription -> subscription.end("test"));
+        subjects.subscriptions().forEach(subscription -> subscription.end("test"));
+        await().until(() -> subjects.subscriptions().stream().allMatch(Subjects.Subscribed::isClosed));
         try (EventSource events = EventSource.open(server.as("client"), SUBSCRIBE)) {
             assertThat(events.response().statusCode()).isEqualTo(200);
         }
     }
 
     @Test
-    void answers503WhileTheVpnIsNotServedAndKeepsNoPlaceForIt() {
-        server.vpn().live().refuseWith(ErrorCode.VPN_DOWN);
+    void answers503WhileTheVpnIsNotServedAndKeepsNoPlaceForIt() throws Exception {
+        server.redeploy(WebSettings.DEFAULTS.withMaxConnections(5));
+        server.spy().refuse(LiveSubjects.class, "subscribe", ErrorCode.VPN_DOWN);
 
         for (int i = 0; i < 6; i++) {
             Answer answer = server.as("client").get(SUBSCRIBE);
@@ -289,7 +287,7 @@ class SubscribeTest {
                 .as(answer.text())
                 .isEqualTo(problem);
         assertThat(answer.header("Content-Type")).isEqualTo("application/problem+json");
-        assertThat(server.vpn().live().subscriptions()).isEmpty();
+        assertThat(subjects.subscriptions()).isEmpty();
     }
 
     @Test
@@ -323,11 +321,18 @@ class SubscribeTest {
         assertThat(server.as("client").post(SUBSCRIBE, "x").status()).isEqualTo(405);
     }
 
-    private FakeSubscription subscription() {
-        return server.vpn().live().subscriptions().get(0);
+    private Subjects.Subscribed subscription() {
+        return subjects.subscriptions().get(0);
     }
 
-    private static String id(long msgId) {
-        return new ReplicationGroupMsgId(FakeVpn.ORIGIN, msgId).format();
+    /** Subscribes to a subject without a snapshot and waits until the stream is live. */
+    private EventSource openLive() throws Exception {
+        EventSource events = EventSource.open(server.as("client"), SUBSCRIBE);
+        assertThat(events.next().name()).isEqualTo("LIVE");
+        return events;
+    }
+
+    private String id(long msgId) {
+        return server.engine().id(msgId).format();
     }
 }

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ClientView;
 import io.reprise.broker.model.management.FlowView;
+import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.Spy;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,13 +26,22 @@ class ClientsOverHttpTest {
     @BeforeEach
     void fill() {
         server.as("admin").json("POST", "SEMP/v2/config/msgVpns/default/queues", "{'queueName':'q'}");
-        server.vpn().clients.add(client("http:alice", 3));
-        server.vpn().clients.add(client("shop/1", 0));
-        for (long id = 9; id < 12; id++) {
-            server.vpn().flows.add(flow(id));
-        }
-        server.vpn().rejections.put(ErrorCode.QUEUE_QUOTA_EXCEEDED, 4L);
-        server.vpn().rejections.put(ErrorCode.BACK_PRESSURE, 2L);
+        // Every counter gets a different value, so that a swapped field shows.
+        List<ClientView> clients = List.of(client("http:alice", 3), client("shop/1", 0));
+        Spy spy = server.spy();
+        spy.intercept(VpnAdministration.class, "clients", call -> clients);
+        spy.intercept(VpnAdministration.class, "client", call -> clients.stream()
+                .filter(client -> client.name().equals(call.argument(String.class)))
+                .findFirst()
+                .orElseGet(() -> server.vpn().client(call.argument(String.class))));
+        spy.intercept(VpnAdministration.class, "flows", call -> {
+            call.proceed();
+            return List.of(flow(9), flow(10), flow(11));
+        });
+        spy.intercept(
+                VpnAdministration.class,
+                "rejections",
+                call -> Map.of(ErrorCode.QUEUE_QUOTA_EXCEEDED, 4L, ErrorCode.BACK_PRESSURE, 2L));
     }
 
     private static ClientView client(String name, long rejected) {

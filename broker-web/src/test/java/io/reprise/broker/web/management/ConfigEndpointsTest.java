@@ -2,7 +2,6 @@ package io.reprise.broker.web.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.EndpointView;
@@ -10,8 +9,7 @@ import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import jakarta.json.JsonObject;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +27,6 @@ class ConfigEndpointsTest {
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.header("Content-Type")).isEqualTo("application/json");
-        assertThat(answer.header("ETag")).isEqualTo("\"1\"");
         assertThat(answer.data().getString("queueName")).isEqualTo("orders");
         assertThat(answer.data().getString("msgVpnName")).isEqualTo("default");
         assertThat(answer.data().getInt("maxBindCount")).isEqualTo(7);
@@ -38,6 +35,7 @@ class ConfigEndpointsTest {
         EndpointView created =
                 server.vpn().endpoint(EndpointKind.QUEUE, "orders").orElseThrow();
         assertThat(created.settings().maxBindCount()).isEqualTo(7);
+        assertThat(answer.etag()).isEqualTo("\"" + created.version() + "\"");
     }
 
     @Test
@@ -108,7 +106,7 @@ class ConfigEndpointsTest {
                 .contains("size = 3")
                 .contains("maxBindCount = -1; allowed: 0–10000")
                 .contains("egressEnabled = 'yes'; allowed: true, false");
-        assertThat(server.vpn().endpointCount(EndpointKind.QUEUE)).isZero();
+        assertThat(queueNames()).containsExactly("#DEAD_MSG_QUEUE");
     }
 
     @ParameterizedTest
@@ -135,7 +133,7 @@ class ConfigEndpointsTest {
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.sempError()).isEqualTo(error);
         assertThat(answer.sempDescription()).contains(text);
-        assertThat(server.vpn().endpointCount(EndpointKind.QUEUE)).isZero();
+        assertThat(queueNames()).containsExactly("#DEAD_MSG_QUEUE");
     }
 
     @Test
@@ -160,17 +158,17 @@ class ConfigEndpointsTest {
         assertThat(deep.sempError()).isEqualTo("27 PARSE_ERROR");
         assertThat(large.sempError()).isEqualTo("27 PARSE_ERROR");
         assertThat(digits.sempError()).isIn("11 INVALID_PARAMETER", "27 PARSE_ERROR");
-        assertThat(server.vpn().endpointCount(EndpointKind.QUEUE)).isZero();
+        assertThat(queueNames()).containsExactly("#DEAD_MSG_QUEUE");
     }
 
     @Test
     void changesOnlyWhatPatchNames() {
-        server.as("admin").json("POST", QUEUES, "{'queueName':'q','maxBindCount':7,'maxMsgSize':100}");
+        Answer first = server.as("admin").json("POST", QUEUES, "{'queueName':'q','maxBindCount':7,'maxMsgSize':100}");
 
         Answer answer = server.as("admin").json("PATCH", QUEUES + "/q", "{'maxBindCount':8,'queueName':'q'}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        assertThat(answer.header("ETag")).isEqualTo("\"2\"");
+        assertThat(answer.header("ETag")).isEqualTo(first.etagAfter(1));
         assertThat(settings("q").maxBindCount()).isEqualTo(8);
         assertThat(settings("q").maxMsgSizeBytes()).isEqualTo(100);
     }
@@ -203,7 +201,7 @@ class ConfigEndpointsTest {
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(reserved.sempError()).isEqualTo("11 INVALID_PARAMETER");
-        assertThat(server.vpn().endpointCount(EndpointKind.QUEUE)).isEqualTo(1);
+        assertThat(queueNames()).containsExactly("#DEAD_MSG_QUEUE", "new");
     }
 
     @Test
@@ -240,36 +238,30 @@ class ConfigEndpointsTest {
 
     @Test
     void changesOnlyTheVersionThatIfMatchNames() {
-        server.as("admin").json("POST", QUEUES, "{'queueName':'q'}");
-        server.as("admin").json("PATCH", QUEUES + "/q", "{'maxBindCount':2}", "If-Match", "\"1\"");
+        Answer first = server.as("admin").json("POST", QUEUES, "{'queueName':'q'}");
+        server.as("admin").json("PATCH", QUEUES + "/q", "{'maxBindCount':2}", "If-Match", first.etag());
 
-        Answer patch = server.as("admin").json("PATCH", QUEUES + "/q", "{'maxBindCount':3}", "If-Match", "\"1\"");
-        Answer put = server.as("admin").json("PUT", QUEUES + "/q", "{'maxBindCount':3}", "If-Match", "\"1\"");
-        Answer delete = server.as("admin").delete(QUEUES + "/q", "If-Match", "\"1\"");
-        Answer putMissing = server.as("admin").json("PUT", QUEUES + "/r", "{}", "If-Match", "\"1\"");
+        Answer patch = server.as("admin").json("PATCH", QUEUES + "/q", "{'maxBindCount':3}", "If-Match", first.etag());
+        Answer put = server.as("admin").json("PUT", QUEUES + "/q", "{'maxBindCount':3}", "If-Match", first.etag());
+        Answer delete = server.as("admin").delete(QUEUES + "/q", "If-Match", first.etag());
+        Answer putMissing = server.as("admin").json("PUT", QUEUES + "/r", "{}", "If-Match", first.etag());
 
         assertThat(List.of(patch.status(), put.status(), delete.status(), putMissing.status()))
                 .containsOnly(412);
         assertThat(patch.sempError()).isEqualTo("89 NOT_ALLOWED");
-        assertThat(patch.sempDescription()).contains("queue 'q'").contains("ETag \"2\"");
+        assertThat(patch.sempDescription()).contains("queue 'q'").contains("ETag " + first.etagAfter(1));
         assertThat(settings("q").maxBindCount()).isEqualTo(2);
         assertThat(server.vpn().endpoint(EndpointKind.QUEUE, "r")).isEmpty();
-        assertThat(server.as("admin").delete(QUEUES + "/q", "If-Match", "\"2\"").status())
+        assertThat(server.as("admin").delete(QUEUES + "/q", "If-Match", first.etagAfter(1)).status())
                 .isEqualTo(200);
     }
 
     @Test
     void deletesOnlyTheVersionThatIfMatchNamesEvenIfItIsChangedInBetween() {
-        server.as("admin").json("POST", QUEUES, "{'queueName':'q'}");
-        EndpointSettings other = settings("q").with(EndpointAttributes.MAX_BIND_COUNT, 2L);
-        AtomicBoolean changed = new AtomicBoolean();
-        server.vpn().beforeEachChange(name -> {
-            if (changed.compareAndSet(false, true)) {
-                server.vpn().changeEndpoint(EndpointKind.QUEUE, name, other, -1);
-            }
-        });
+        Answer first = server.as("admin").json("POST", QUEUES, "{'queueName':'q'}");
+        changeBefore("deleteEndpoint", Map.of("maxBindCount", 2));
 
-        Answer answer = server.as("admin").delete(QUEUES + "/q", "If-Match", "\"1\"");
+        Answer answer = server.as("admin").delete(QUEUES + "/q", "If-Match", first.etag());
 
         assertThat(answer.status()).isEqualTo(412);
         assertThat(settings("q").maxBindCount()).isEqualTo(2);
@@ -278,12 +270,7 @@ class ConfigEndpointsTest {
     @Test
     void deletesTheNewestVersionWithoutIfMatch() {
         server.as("admin").json("POST", QUEUES, "{'queueName':'q'}");
-        AtomicBoolean changed = new AtomicBoolean();
-        server.vpn().beforeEachChange(name -> {
-            if (changed.compareAndSet(false, true)) {
-                server.vpn().changeEndpoint(EndpointKind.QUEUE, name, settings("q"), -1);
-            }
-        });
+        changeBefore("deleteEndpoint", Map.of("maxBindCount", 2));
 
         assertThat(server.as("admin").delete(QUEUES + "/q").status()).isEqualTo(200);
         assertThat(server.vpn().endpoint(EndpointKind.QUEUE, "q")).isEmpty();
@@ -303,9 +290,9 @@ class ConfigEndpointsTest {
 
     @Test
     void tellsAReaderThatNothingChanged() {
-        server.as("admin").json("POST", QUEUES, "{'queueName':'q'}");
+        Answer first = server.as("admin").json("POST", QUEUES, "{'queueName':'q'}");
 
-        Answer answer = server.as("monitor").get(QUEUES + "/q", "If-None-Match", "\"1\"");
+        Answer answer = server.as("monitor").get(QUEUES + "/q", "If-None-Match", first.etag());
 
         assertThat(answer.status()).isEqualTo(304);
         assertThat(answer.text()).isEmpty();
@@ -314,17 +301,7 @@ class ConfigEndpointsTest {
     @Test
     void worksAChangeOutAnewWhenAnotherWasQuicker() {
         server.as("admin").json("POST", QUEUES, "{'queueName':'q'}");
-        AtomicInteger others = new AtomicInteger(1);
-        server.vpn().beforeEachChange(name -> {
-            if (others.getAndDecrement() == 1) {
-                server.vpn()
-                        .changeEndpoint(
-                                EndpointKind.QUEUE,
-                                name,
-                                EndpointSettings.defaults(EndpointKind.QUEUE).with(java.util.Map.of("maxMsgSize", 5)),
-                                -1);
-            }
-        });
+        changeBefore("changeEndpoint", Map.of("maxMsgSize", 5));
 
         Answer answer = server.as("admin").json("PATCH", QUEUES + "/q", "{'maxBindCount':3}");
 
@@ -343,7 +320,17 @@ class ConfigEndpointsTest {
         assertThat(method.status()).isEqualTo(405);
         assertThat(method.sempError()).isEqualTo("89 NOT_ALLOWED");
         assertThat(method.header("Allow")).contains("GET").contains("POST");
-        assertThat(server.vpn().endpointCount(EndpointKind.QUEUE)).isZero();
+        assertThat(queueNames()).containsExactly("#DEAD_MSG_QUEUE");
+    }
+
+    private void changeBefore(String method, Map<String, ?> change) {
+        server.engine().beforeNext(method, () -> server.engine().changeEndpoint(EndpointKind.QUEUE, "q", change));
+    }
+
+    private List<String> queueNames() {
+        return server.vpn().endpoints(EndpointKind.QUEUE, "", 100).stream()
+                .map(EndpointView::name)
+                .toList();
     }
 
     private EndpointSettings settings(String queue) {

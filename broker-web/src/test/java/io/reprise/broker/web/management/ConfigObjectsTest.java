@@ -36,7 +36,8 @@ class ConfigObjectsTest {
     @Test
     void createsAProfileThatForbidsWhatIsNotSaid() {
         assertThat(created.status()).as(created.text()).isEqualTo(200);
-        assertThat(created.header("ETag")).isEqualTo("\"1\"");
+        ObjectName name = ObjectName.of(ObjectKind.ACL_PROFILE, "sensors");
+        assertThat(created.etag()).isEqualTo("\"" + server.vpn().objects().find(name).orElseThrow().version() + "\"");
         assertThat(created.data())
                 .hasToString("{\"msgVpnName\":\"default\",\"aclProfileName\":\"sensors\","
                         + "\"clientConnectDefaultAction\":\"disallow\",\"publishTopicDefaultAction\":\"allow\","
@@ -67,7 +68,7 @@ class ConfigObjectsTest {
     void monitorShowsTheSame() {
         Answer answer = server.as("monitor")
                 .get(
-                        "SEMP/v2/monitor/msgVpns/default/aclProfiles?select=aclProfileName&where=publishTopicDefaultAction==allow");
+                        "SEMP/v2/monitor/msgVpns/default/aclProfiles?select=aclProfileName&where=subscribeTopicDefaultAction==disallow");
 
         assertThat(answer.json().get("data")).hasToString("[{\"aclProfileName\":\"sensors\"}]");
         assertThat(answer.json().getJsonArray("links").getJsonObject(0).getString("uri"))
@@ -83,7 +84,7 @@ class ConfigObjectsTest {
                 .isEqualTo("allow");
 
         Answer answer = server.as("admin").json("PUT", profile, "{'clientConnectDefaultAction':'allow'}");
-        assertThat(answer.header("ETag")).isEqualTo("\"3\"");
+        assertThat(answer.etag()).isEqualTo(created.etagAfter(2));
         assertThat(answer.data().getString("publishTopicDefaultAction")).isEqualTo("disallow");
     }
 
@@ -131,12 +132,12 @@ class ConfigObjectsTest {
 
     @Test
     void anExceptionHasNothingToChange() {
-        server.as("admin").json("PUT", EXCEPTIONS + "/smf,a", "{}");
+        Answer first = server.as("admin").json("PUT", EXCEPTIONS + "/smf,a", "{}");
 
         assertThat(server.as("admin").json("PATCH", EXCEPTIONS + "/smf,a", "{}").sempError())
                 .isEqualTo("89 NOT_ALLOWED");
         assertThat(server.as("admin").json("PUT", EXCEPTIONS + "/smf,a", "{}").header("ETag"))
-                .isEqualTo("\"1\"");
+                .isEqualTo(first.etag());
     }
 
     @Test
@@ -163,15 +164,15 @@ class ConfigObjectsTest {
 
     @Test
     void whoIsTurnedAwayByTheRulesIsToldSo() {
-        server.vpn().turnAway("client");
+        server.as("admin").json("PUT", VPN + "clientUsernames/client", "{'enabled':false}");
 
         Answer answer = server.as("client").json("POST", "rest/v1/default/TOPIC/a", "{}");
 
         assertThat(answer.status()).isEqualTo(403);
         assertThat(answer.json().getString("code")).isEqualTo("access-denied");
-        assertThat(server.vpn().published()).isEmpty();
-        assertThat(server.vpn().callers().get(0).username()).isEqualTo("client");
-        assertThat(server.vpn().callers().get(0).administrator()).isFalse();
+        assertThat(server.engine().published()).isEmpty();
+        assertThat(server.engine().callers().get(0).username()).isEqualTo("client");
+        assertThat(server.engine().callers().get(0).administrator()).isFalse();
     }
 
     @Test

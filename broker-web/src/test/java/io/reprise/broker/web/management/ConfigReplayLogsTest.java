@@ -3,12 +3,12 @@ package io.reprise.broker.web.management;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.management.ReplayLogAttributes;
+import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.ReplayLogView;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +39,7 @@ class ConfigReplayLogsTest {
         Answer answer = create();
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        assertThat(answer.header("ETag")).isEqualTo("\"1\"");
+        assertThat(answer.etag()).isEqualTo("\"" + view().version() + "\"");
         assertThat(answer.data().toString())
                 .isEqualTo("{\"msgVpnName\":\"default\",\"replayLogName\":\"all\",\"ingressEnabled\":false,"
                         + "\"egressEnabled\":false,\"maxSpoolUsage\":5,\"topicFilterEnabled\":false}");
@@ -73,14 +73,14 @@ class ConfigReplayLogsTest {
 
     @Test
     void changesWhatIsGivenAndReplacesTheRest() {
-        create();
+        Answer first = create();
 
         server.as("admin").json("PATCH", LOG, "{'replayLogName':'all','ingressEnabled':true}");
         assertThat(view().settings().maxSpoolBytes()).isEqualTo(5_000_000);
         assertThat(view().settings().ingressEnabled()).isTrue();
 
         Answer answer = server.as("admin").json("PUT", LOG, "{'egressEnabled':true,'maxSpoolUsage':7}");
-        assertThat(answer.header("ETag")).isEqualTo("\"3\"");
+        assertThat(answer.header("ETag")).isEqualTo(first.etagAfter(2));
         assertThat(view().settings().ingressEnabled()).isFalse();
         assertThat(view().settings().maxSpoolBytes()).isEqualTo(7_000_000);
     }
@@ -112,26 +112,26 @@ class ConfigReplayLogsTest {
 
     @Test
     void changesAndDeletesOnlyTheVersionThatIfMatchNames() {
-        create();
-        server.as("admin").json("PATCH", LOG, "{'maxSpoolUsage':7}", "If-Match", "\"1\"");
+        Answer first = create();
+        server.as("admin").json("PATCH", LOG, "{'maxSpoolUsage':7}", "If-Match", first.etag());
 
-        Answer patch = server.as("admin").json("PATCH", LOG, "{'maxSpoolUsage':8}", "If-Match", "\"1\"");
-        Answer delete = server.as("admin").delete(LOG, "If-Match", "\"1\"");
+        Answer patch = server.as("admin").json("PATCH", LOG, "{'maxSpoolUsage':8}", "If-Match", first.etag());
+        Answer delete = server.as("admin").delete(LOG, "If-Match", first.etag());
         Answer put = server.as("admin").json("PUT", LOG, "{}", "If-None-Match", "*");
 
         assertThat(List.of(patch.status(), delete.status(), put.status())).containsOnly(412);
-        assertThat(patch.sempDescription()).contains("replay log 'all' of VPN 'default' has ETag \"2\"");
+        assertThat(patch.sempDescription()).contains("replay log 'all' of VPN 'default' has ETag " + first.etagAfter(1));
         assertThat(view().settings().maxSpoolBytes()).isEqualTo(7_000_000);
-        assertThat(server.as("monitor").get(LOG, "If-None-Match", "\"2\"").status())
+        assertThat(server.as("monitor").get(LOG, "If-None-Match", first.etagAfter(1)).status())
                 .isEqualTo(304);
-        assertThat(server.as("admin").delete(LOG, "If-Match", "\"2\"").status()).isEqualTo(200);
+        assertThat(server.as("admin").delete(LOG, "If-Match", first.etagAfter(1)).status()).isEqualTo(200);
         assertThat(server.vpn().replayLogView()).isEmpty();
     }
 
     @Test
     void createsOnPutOnlyWhatTheCallerDoesNotBelieveToExist() {
         assertThat(server.as("admin")
-                        .json("PUT", LOG, "{}", "If-Match", "\"1\"")
+                        .json("PUT", LOG, "{}", "If-Match", "\"17\"")
                         .status())
                 .isEqualTo(412);
         assertThat(server.as("admin")
@@ -144,13 +144,8 @@ class ConfigReplayLogsTest {
     @Test
     void twoAdministratorsChangesOfDifferentAttributesBothStay() {
         create();
-        AtomicBoolean changed = new AtomicBoolean();
-        server.vpn().beforeEachChange(name -> {
-            if (changed.compareAndSet(false, true)) {
-                server.vpn()
-                        .changeReplayLog("all", view().settings().with(ReplayLogAttributes.INGRESS_ENABLED, true), -1);
-            }
-        });
+        ReplayLogSettings other = view().settings().with(ReplayLogAttributes.INGRESS_ENABLED, true);
+        server.engine().beforeNext("changeReplayLog", () -> server.vpn().changeReplayLog("all", other, -1));
 
         server.as("admin").json("PATCH", LOG, "{'maxSpoolUsage':7}");
 

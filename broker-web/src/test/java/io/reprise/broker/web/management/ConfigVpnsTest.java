@@ -6,7 +6,6 @@ import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,24 +23,25 @@ class ConfigVpnsTest {
         Answer answer = server.as("monitor").get(VPN);
 
         assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.header("ETag")).isEqualTo("\"1\"");
+        assertThat(answer.etag()).isEqualTo("\"" + server.vpn().vpn().version() + "\"");
         assertThat(answer.data().getString("msgVpnName")).isEqualTo("default");
         assertThat(answer.data().getInt("maxMsgSpoolUsage")).isZero();
         assertThat(answer.data().getBoolean("rejectMsgToSenderOnNoSubscriptionMatchEnabled"))
                 .isFalse();
-        assertThat(server.as("monitor").get(VPN, "If-None-Match", "\"1\"").status())
+        assertThat(server.as("monitor").get(VPN, "If-None-Match", answer.etag()).status())
                 .isEqualTo(304);
     }
 
     @Test
     void changesWhatIsGivenAndKeepsTheRest() {
+        Answer first = server.as("admin").get(VPN);
         server.as("admin").json("PATCH", VPN, "{'maxMsgSpoolUsage':7}");
 
         Answer answer = server.as("admin")
                 .json("PATCH", VPN, "{'msgVpnName':'default','rejectMsgToSenderOnNoSubscriptionMatchEnabled':true}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        assertThat(answer.header("ETag")).isEqualTo("\"3\"");
+        assertThat(answer.header("ETag")).isEqualTo(first.etagAfter(2));
         assertThat(answer.data().getInt("maxMsgSpoolUsage")).isEqualTo(7);
         assertThat(settings().maxSpoolBytes()).isEqualTo(7_000_000);
         assertThat(settings().rejectsUnmatched()).isTrue();
@@ -65,23 +65,20 @@ class ConfigVpnsTest {
 
     @Test
     void changesOnlyTheVersionThatIfMatchNames() {
-        server.as("admin").json("PATCH", VPN, "{'maxMsgSpoolUsage':7}", "If-Match", "\"1\"");
+        Answer first = server.as("admin").get(VPN);
+        server.as("admin").json("PATCH", VPN, "{'maxMsgSpoolUsage':7}", "If-Match", first.etag());
 
-        Answer answer = server.as("admin").json("PATCH", VPN, "{'maxMsgSpoolUsage':8}", "If-Match", "\"1\"");
+        Answer answer = server.as("admin").json("PATCH", VPN, "{'maxMsgSpoolUsage':8}", "If-Match", first.etag());
 
         assertThat(answer.status()).isEqualTo(412);
-        assertThat(answer.sempDescription()).contains("VPN 'default'").contains("ETag \"2\"");
+        assertThat(answer.sempDescription()).contains("VPN 'default'").contains("ETag " + first.etagAfter(1));
         assertThat(settings().maxSpoolBytes()).isEqualTo(7_000_000);
     }
 
     @Test
     void twoAdministratorsChangesOfDifferentAttributesBothStay() {
-        AtomicBoolean changed = new AtomicBoolean();
-        server.vpn().beforeEachChange(name -> {
-            if (changed.compareAndSet(false, true)) {
-                server.vpn().changeVpn(settings().with(VpnAttributes.REJECT_UNMATCHED, true), -1);
-            }
-        });
+        VpnSettings other = settings().with(VpnAttributes.REJECT_UNMATCHED, true);
+        server.engine().beforeNext("changeVpn", () -> server.vpn().changeVpn(other, -1));
 
         server.as("admin").json("PATCH", VPN, "{'maxMsgSpoolUsage':7}");
 
@@ -102,7 +99,7 @@ class ConfigVpnsTest {
         Answer answer = server.as("admin").json("POST", VPNS, "{'msgVpnName':'orders eu','maxMsgSpoolUsage':7}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        assertThat(answer.header("ETag")).isEqualTo("\"1\"");
+        assertThat(answer.etag()).isEqualTo("\"" + server.broker().administration("orders eu").vpn().version() + "\"");
         assertThat(answer.data().getString("msgVpnName")).isEqualTo("orders eu");
         assertThat(answer.data().getInt("maxMsgSpoolUsage")).isEqualTo(7);
         assertThat(answer.json().getJsonObject("links").getString("uri")).endsWith("/config/msgVpns/orders%20eu");
@@ -135,7 +132,7 @@ class ConfigVpnsTest {
 
         Answer replaced = server.as("admin").json("PUT", VPN, "{'rejectMsgToSenderOnNoSubscriptionMatchEnabled':true}");
         Answer created = server.as("admin").json("PUT", VPNS + "/new", "{'maxMsgSpoolUsage':3}");
-        Answer refused = server.as("admin").json("PUT", VPNS + "/newer", "{}", "If-Match", "\"1\"");
+        Answer refused = server.as("admin").json("PUT", VPNS + "/newer", "{}", "If-Match", "\"17\"");
 
         assertThat(replaced.status()).as(replaced.text()).isEqualTo(200);
         assertThat(settings().maxSpoolBytes()).isZero();
@@ -147,10 +144,11 @@ class ConfigVpnsTest {
 
     @Test
     void deletesAVpnOfTheVersionThatIfMatchNames() {
+        Answer first = server.as("admin").get(VPNS + "/other");
         server.as("admin").json("PATCH", VPNS + "/other", "{'maxMsgSpoolUsage':7}");
 
-        Answer outrun = server.as("admin").json("DELETE", VPNS + "/other", "", "If-Match", "\"1\"");
-        Answer done = server.as("admin").json("DELETE", VPNS + "/other", "", "If-Match", "\"2\"");
+        Answer outrun = server.as("admin").json("DELETE", VPNS + "/other", "", "If-Match", first.etag());
+        Answer done = server.as("admin").json("DELETE", VPNS + "/other", "", "If-Match", first.etagAfter(1));
         Answer again = server.as("admin").json("DELETE", VPNS + "/other", "");
 
         assertThat(outrun.status()).isEqualTo(412);

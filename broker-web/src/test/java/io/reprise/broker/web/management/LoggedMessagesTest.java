@@ -2,17 +2,25 @@ package io.reprise.broker.web.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.message.ReplicationGroupMsgId;
-import io.reprise.broker.model.replay.LoggedMessage;
+import io.reprise.broker.model.replay.ReplayLog;
+import io.reprise.broker.model.replay.ReplayLogStatus;
+import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.Answer;
-import io.reprise.broker.web.FakeVpn;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestEngine;
+import io.reprise.broker.web.settings.WebSettings;
 import jakarta.json.JsonObject;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,35 +35,27 @@ class LoggedMessagesTest {
     private static final String TRIM = "SEMP/v2/action/msgVpns/default/replayLogs/all/trimLoggedMsgs";
 
     @RegisterExtension
-    final HttpServer server = new HttpServer();
+    final HttpServer server = new HttpServer(WebSettings.DEFAULTS, Instant.ofEpochSecond(1_000));
+
+    private final TestEngine engine = server.engine();
 
     /** Messages 10, 20, … 250, taken in at 1000 s, 1001 s, … */
     @BeforeEach
     void logMessages() {
-        server.as("admin").json("PUT", "SEMP/v2/config/msgVpns/default/replayLogs/all", "{'maxSpoolUsage':5}");
+        server.vpn().createReplayLog("all", ReplayLogSettings.DEFAULTS.with(
+                Map.of("maxSpoolUsage", 5, "ingressEnabled", true, "topicFilterEnabled", true)));
+        server.vpn().addReplayLogFilter("all", TopicFilter.of("*/*"));
+        Message[] batch = new Message[10];
+        Arrays.fill(batch, Message.to(TopicName.of("unlogged")).build());
         for (int i = 1; i <= 25; i++) {
-            log(
-                    i * 10,
-                    999_000 + i * 1_000L,
-                    Message.to(TopicName.of("t/" + i)).text("text " + i).build());
+            batch[9] = Message.to(TopicName.of("t/" + i)).text("text " + i).build();
+            engine.publish(batch);
+            engine.advance(Duration.ofSeconds(1));
         }
     }
 
-    private void log(long msgId, long timeMillis, Message message) {
-        server.vpn()
-                .replayLog()
-                .log(
-                        new LoggedMessage(
-                                msgId, id(msgId), message.topic().text(), 100, 4, true, timeMillis, timeMillis + 1),
-                        message);
-    }
-
-    private static ReplicationGroupMsgId id(long msgId) {
-        return new ReplicationGroupMsgId(FakeVpn.ORIGIN, msgId);
-    }
-
     private Answer get(String query) {
-        Answer answer = server.as("monitor").get(MSGS + "?" + query);
+        Answer answer = server.as("monitor").get(MSGS + "?" + engine.withIds(query));
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         return answer;
     }
@@ -92,7 +92,12 @@ class LoggedMessagesTest {
 
     @Test
     void listsOneThatIsDamagedWithoutItsContentAndTellsOfItWhereItAloneIsAskedFor() {
-        server.vpn().replayLog().damage(30);
+        server.spy().intercept(ReplayLog.class, "message", call -> {
+            if (call.argument(Long.class) == 30) {
+                throw new BrokerException(ErrorCode.CORRUPT_BODY, "body of message 30 does not match its checksum");
+            }
+            return call.proceed();
+        });
 
         Answer all = get("count=25");
         Answer alone = server.as("monitor").get(MSGS + "/30");
@@ -107,7 +112,7 @@ class LoggedMessagesTest {
 
     @Test
     void skipsAndRepeatsNothingWhileTheOldestAreTrimmed() {
-        Runnable trimUpTo10 = () -> server.vpn().replayLog().trimBefore(id(110));
+        Runnable trimUpTo10 = () -> server.vpn().replayLog().trimBefore(engine.id(110));
 
         assertThat(allPages("count=7", trimUpTo10))
                 .isEqualTo(ids(IntStream.concat(IntStream.rangeClosed(1, 7), IntStream.rangeClosed(11, 25))));
@@ -120,9 +125,9 @@ class LoggedMessagesTest {
         "fromTime=1005&count=2,                              60, 70",
         "fromTime=1970-01-01T00:16:45Z&count=2,              60, 70",
         "fromTime=1005&count=2&order=desc,                   50, 40",
-        "fromMsg=rmid1:00000-00000000001-00000000-0000003c&count=2,            60, 70",
-        "fromMsg=rmid1:00000-00000000001-00000000-0000003d&count=2,            70, 80",
-        "fromMsg=rmid1:00000-00000000001-00000000-0000003c&count=2&order=desc, 60, 50"
+        "fromMsg=RMID(60)&count=2,            60, 70",
+        "fromMsg=RMID(61)&count=2,            70, 80",
+        "fromMsg=RMID(60)&count=2&order=desc, 60, 50"
     })
     void beginsAtATimeOrAMessage(String query, String first, String second) {
         assertThat(get(query).column("msgId")).containsExactly(first, second);
@@ -137,14 +142,14 @@ class LoggedMessagesTest {
             order=up                                       | parameter order: up
             fromTime=yesterday                             | parameter fromTime: yesterday
             fromMsg=7                                      | parameter fromMsg: 7
-            fromMsg=rmid1:00000-00000000002-00000000-00000001 | a message of this VPN
-            fromTime=1&fromMsg=rmid1:00000-00000000001-00000000-00000001 | one of the two
+            fromMsg=rmid1:fffff-fffffffffff-00000000-00000001 | a message of this VPN
+            fromTime=1&fromMsg=RMID(1) | one of the two
             from=1                                         | parameter from: unknown
             where=payloadPreview==x                        | payloadPreview: unknown
             where=correlationId==x                         | correlationId: unknown
             """)
     void refusesWhatItDoesNotUnderstand(String query, String text) {
-        Answer answer = server.as("admin").get(MSGS + "?" + query);
+        Answer answer = server.as("admin").get(MSGS + "?" + engine.withIds(query));
 
         assertThat(answer.sempError()).isEqualTo("11 INVALID_PARAMETER");
         assertThat(answer.sempDescription().replace("'", "")).contains(text);
@@ -168,17 +173,19 @@ class LoggedMessagesTest {
                 .property("half", 0.5f)
                 .correlationId("c-1")
                 .contentType("text/plain")
+                .ttlMillis(1)
                 .text("ü".repeat(200))
                 .build();
-        log(999, 2_000_000, message);
+        engine.publish(message);
+        int size = server.vpn().replayLog().after(250, 1).get(0).sizeBytes();
 
-        Answer answer = server.as("browser").get(MSGS + "/999");
+        Answer answer = server.as("browser").get(MSGS + "/251");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.data().toString())
-                .isEqualTo("{\"msgVpnName\":\"default\",\"replayLogName\":\"all\",\"msgId\":999,"
-                        + "\"replicationGroupMsgId\":\"rmid1:00000-00000000001-00000000-000003e7\",\"topic\":\"a/b\","
-                        + "\"size\":100,\"priority\":4,\"persistent\":true,\"spooledTime\":2000,\"expiryTime\":2001,"
+                .isEqualTo("{\"msgVpnName\":\"default\",\"replayLogName\":\"all\",\"msgId\":251,"
+                        + "\"replicationGroupMsgId\":\"" + engine.id(251) + "\",\"topic\":\"a/b\",\"size\":" + size
+                        + ",\"priority\":4,\"persistent\":true,\"spooledTime\":1025,\"expiryTime\":1026,"
                         + "\"messageId\":\"\",\"correlationId\":\"c-1\",\"type\":\"\",\"contentType\":\"text/plain\","
                         + "\"replyTo\":\"\",\"properties\":{\"name\":\"Öl\",\"count\":7,\"ratio\":\"NaN\",\"half\":0.5},"
                         + "\"bodyKind\":\"text\",\"payloadSize\":400,\"payloadPreview\":\"" + "ü".repeat(128)
@@ -187,14 +194,8 @@ class LoggedMessagesTest {
 
     @Test
     void cutsNoCharacterInTwoAndShowsBytesInBase64() {
-        log(
-                998,
-                2_000_000,
-                Message.to(TopicName.of("a")).text("x" + "ü".repeat(200)).build());
-        log(
-                999,
-                2_000_000,
-                Message.to(TopicName.of("a")).bytes(new byte[] {1, 2, 3}).build());
+        engine.publish(Message.to(TopicName.of("a/b")).text("x" + "ü".repeat(200)).build());
+        engine.publish(Message.to(TopicName.of("a/b")).bytes(new byte[] {1, 2, 3}).build());
 
         List<JsonObject> rows = server.as("browser")
                 .get(MSGS + "?order=desc&count=2")
@@ -229,21 +230,23 @@ class LoggedMessagesTest {
 
     @Test
     void showsWhatTheLogHolds() {
+        // Every counter gets a different value, so that a swapped field shows.
+        server.spy().intercept(ReplayLog.class, "status", call -> new ReplayLogStatus(
+                2500, 24, 10, 1_000_000, 250, 1_024_000, 1_000_000, 25, 1, 3, 60, 6, 4_000, 900, 600, 61));
         Answer answer = server.as("monitor").get(LOG);
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.data().toString())
-                .isEqualTo(
-                        "{\"msgVpnName\":\"default\",\"replayLogName\":\"all\",\"ingressEnabled\":false,"
-                                + "\"egressEnabled\":false,\"maxSpoolUsage\":5,\"topicFilterEnabled\":false,"
-                                + "\"createdTime\":1000,\"spoolUsageBytes\":2500,\"spooledMsgCount\":25,\"oldestMsgId\":10,"
-                                + "\"oldestReplicationGroupMsgId\":\"rmid1:00000-00000000001-00000000-0000000a\","
-                                + "\"oldestSpooledTime\":1000,\"newestMsgId\":250,"
-                                + "\"newestReplicationGroupMsgId\":\"rmid1:00000-00000000001-00000000-000000fa\","
-                                + "\"newestSpooledTime\":1024,\"loggedMsgs\":25,\"trimmedMsgs\":0,"
-                                + "\"discardReplayLogOverQuota\":3,\"loggedMsgsLastMinute\":60,\"trimmedMsgsLastMinute\":6,"
-                                + "\"loggedBytes\":4000,\"trimmedBytes\":900,\"loggedBytesLastMinute\":600,\"trimmedBytesLastMinute\":60}");
+                .isEqualTo(engine.withIds("{\"msgVpnName\":\"default\",\"replayLogName\":\"all\",\"ingressEnabled\":true,"
+                        + "\"egressEnabled\":false,\"maxSpoolUsage\":5,\"topicFilterEnabled\":true,"
+                        + "\"createdTime\":1000,\"spoolUsageBytes\":2500,\"spooledMsgCount\":24,\"oldestMsgId\":10,"
+                        + "\"oldestReplicationGroupMsgId\":\"RMID(10)\",\"oldestSpooledTime\":1000,\"newestMsgId\":250,"
+                        + "\"newestReplicationGroupMsgId\":\"RMID(250)\","
+                        + "\"newestSpooledTime\":1024,\"loggedMsgs\":25,\"trimmedMsgs\":1,"
+                        + "\"discardReplayLogOverQuota\":3,\"loggedMsgsLastMinute\":60,\"trimmedMsgsLastMinute\":6,"
+                        + "\"loggedBytes\":4000,\"trimmedBytes\":900,\"loggedBytesLastMinute\":600,\"trimmedBytesLastMinute\":61}"));
         server.vpn().replayLog().trimOlderThan(Instant.ofEpochSecond(5_000));
+        server.spy().restore(ReplayLog.class, "status");
         assertThat(server.as("monitor")
                         .get(LOG.replace("/all", "") + "?select=oldest*")
                         .json()
@@ -255,11 +258,11 @@ class LoggedMessagesTest {
     @CsvSource(delimiter = '|', textBlock = """
             {"olderThanTime":1005}                                          | 5
             {"olderThanTime":"1970-01-01T00:16:45Z"}                        | 5
-            {"beforeMsg":"rmid1:00000-00000000001-00000000-0000003c"}       | 5
+            {"beforeMsg":"RMID(60)"}       | 5
             {"olderThanTime":0}                                             | 0
             """)
     void trimsWhatIsOlder(String body, int trimmed) {
-        Answer answer = server.as("operator").json("PUT", TRIM, body);
+        Answer answer = server.as("operator").json("PUT", TRIM, engine.withIds(body));
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.data().getInt("trimmedMsgCount")).isEqualTo(trimmed);
@@ -272,10 +275,10 @@ class LoggedMessagesTest {
             {"olderThan":5}                     | 11 INVALID_PARAMETER  | olderThan: 5; allowed: the attributes beforeMsg, olderThanTime
             {"olderThanTime":null}              | 11 INVALID_PARAMETER  | olderThanTime
             {"beforeMsg":"10"}                  | 11 INVALID_PARAMETER  | beforeMsg
-            {"olderThanTime":5,"beforeMsg":"rmid1:00000-00000000001-00000000-0000003c"} | 11 INVALID_PARAMETER | one of the two
+            {"olderThanTime":5,"beforeMsg":"RMID(60)"} | 11 INVALID_PARAMETER | one of the two
             """)
     void refusesABadTrimAndTakesNothingOut(String body, String error, String text) {
-        Answer answer = server.as("operator").json("PUT", TRIM, body);
+        Answer answer = server.as("operator").json("PUT", TRIM, engine.withIds(body));
 
         assertThat(answer.sempError()).isEqualTo(error);
         assertThat(answer.sempDescription()).contains(text);

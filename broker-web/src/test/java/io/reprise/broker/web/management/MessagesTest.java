@@ -2,10 +2,24 @@ package io.reprise.broker.web.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.delivery.DeadLetter;
+import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.MessageState;
+import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.Call;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestEngine;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -14,17 +28,30 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class MessagesTest {
     private static final String VPN = "msgVpns/default";
+    private static final String DMQ = "#DEAD_MSG_QUEUE";
+    private static final String DMQ_PATH = "queues/%23DEAD_MSG_QUEUE";
 
     @RegisterExtension
     final HttpServer server = new HttpServer();
 
+    private final TestEngine engine = server.engine();
+
     @BeforeEach
     void createQueueWithMessages() {
-        server.as("admin").json("POST", "SEMP/v2/config/" + VPN + "/queues", "{'queueName':'q'}");
-        server.as("admin").json("POST", "SEMP/v2/config/" + VPN + "/topicEndpoints", "{'topicEndpointName':'q'}");
-        for (int i = 1; i <= 23; i++) {
-            server.as("client").post("rest/v1/default/TOPIC/t" + i, "x");
-        }
+        engine.createEndpoint(EndpointKind.QUEUE, "q", ">");
+        engine.createEndpoint(EndpointKind.TOPIC_ENDPOINT, "q", ">");
+        engine.changeEndpoint(EndpointKind.TOPIC_ENDPOINT, "q", Map.of("deliveryDelay", 600));
+        engine.publish(IntStream.rangeClosed(1, 23)
+                .mapToObj(i -> Message.to(TopicName.of("t" + i)).property("size", i).build())
+                .toArray(Message[]::new));
+    }
+
+    private List<MessageView> queue(String name) {
+        return server.vpn().messages(EndpointKind.QUEUE, name).after(0, 100);
+    }
+
+    private List<MessageView> topicEndpoint() {
+        return server.vpn().messages(EndpointKind.TOPIC_ENDPOINT, "q").after(0, 100);
     }
 
     private Answer act(String path, String json) {
@@ -33,6 +60,12 @@ class MessagesTest {
 
     @Test
     void showsAMessageWithTimesInSeconds() {
+        // Every field gets a different value, so that a swapped field shows.
+        Optional<DeadLetter> death = Optional.of(new DeadLetter(DeathReason.TTL, "home", 4_000, 3));
+        MessageView view = new MessageView(
+                3, new ReplicationGroupMsgId(1, 3), "t3", 10, 4, 5_000, 7_001, 2, MessageState.DELAYED, 9_999, "", death);
+        server.spy().intercept(
+                EndpointMessages.class, "message", call -> call.argument(Long.class) == 3 ? Optional.of(view) : call.proceed());
         Answer answer = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues/q/msgs/3");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
@@ -75,14 +108,21 @@ class MessagesTest {
 
     @Test
     void sendsDeadOnesHomeAndSaysWhichStay() {
-        Answer all = act("queues/q/retryMsgs", "{}");
-        Answer some = act("queues/q/retryMsgs", "{'selector':'size > 5'}");
+        server.vpn().messages(EndpointKind.QUEUE, "q").deadLetter("size <= 11");
+        engine.createEndpoint(EndpointKind.QUEUE, "gone");
+        Message orphan = Message.to(TopicName.queueTopic("gone")).build();
+        engine.publish(orphan, orphan, Message.to(TopicName.queueTopic(DMQ)).build());
+        server.vpn().messages(EndpointKind.QUEUE, "gone").deadLetter("");
+        server.vpn().deleteEndpoint(EndpointKind.QUEUE, "gone");
+
+        Answer some = act(DMQ_PATH + "/retryMsgs", "{'selector':'size > 7'}");
+        Answer all = act(DMQ_PATH + "/retryMsgs", "{}");
 
         assertThat(all.status()).as(all.text()).isEqualTo(200);
         assertThat(all.data().toString()).contains("\"retriedMsgCount\":7").contains("\"stayedMsgCount\":3");
-        assertThat(all.data().getJsonObject("stayed").toString()).isEqualTo("{\"not-dead\":1,\"no-room\":2}");
-        assertThat(some.status()).isEqualTo(200);
-        assertThat(server.vpn().messages().calls()).containsExactly("retry ", "retry size > 5");
+        assertThat(all.data().getJsonObject("stayed").toString()).isEqualTo("{\"not-dead\":1,\"origin-deleted\":2}");
+        assertThat(some.data().getInt("retriedMsgCount")).isEqualTo(4);
+        assertThat(queue("q")).hasSize(23);
     }
 
     @Test
@@ -90,27 +130,36 @@ class MessagesTest {
         Answer deleted = act("topicEndpoints/q/deleteMsgs", "{'selector':'size > 5'}");
         Answer released = act("topicEndpoints/q/releaseMsgs", "{}");
 
-        assertThat(deleted.data().getInt("deletedMsgCount")).isEqualTo(23);
-        assertThat(released.data().getInt("releasedMsgCount")).isEqualTo(3);
-        assertThat(server.vpn().messages().calls()).containsExactly("delete size > 5", "release");
+        assertThat(deleted.data().getInt("deletedMsgCount")).isEqualTo(18);
+        assertThat(released.data().getInt("releasedMsgCount")).isEqualTo(5);
+        assertThat(topicEndpoint()).hasSize(5).allMatch(message -> message.state() == MessageState.FREE);
+        assertThat(queue("q")).hasSize(23);
     }
 
     @Test
     void movesToTheDeadMessageQueueBySelector() {
         Answer moved = act("queues/q/deadLetterMsgs", "{'selector':'size > 5'}");
 
-        assertThat(moved.data().getInt("deadLetteredMsgCount")).isEqualTo(6);
-        assertThat(server.vpn().messages().calls()).containsExactly("deadLetter size > 5");
+        assertThat(moved.data().getInt("deadLetteredMsgCount")).isEqualTo(18);
+        assertThat(queue("q")).extracting(MessageView::msgId).containsExactly(1L, 2L, 3L, 4L, 5L);
+        assertThat(queue(DMQ)).hasSize(18);
     }
 
     @Test
     void retriesDeletesAndReleasesOne() {
-        for (String action : List.of("retry", "delete", "release")) {
-            assertThat(act("queues/q/msgs/5/" + action, "{}").status()).isEqualTo(200);
+        server.vpn().messages(EndpointKind.QUEUE, "q").deadLetter("size <= 2");
+        String dead = DMQ_PATH + "/msgs/" + queue(DMQ).get(0).msgId();
+
+        for (String action : List.of(dead + "/retry", "queues/q/msgs/5/delete", "topicEndpoints/q/msgs/6/release")) {
+            assertThat(act(action, "{}").status()).as(action).isEqualTo(200);
         }
 
-        assertThat(server.vpn().messages().calls()).containsExactly("retry 5", "delete 5", "release 5");
-        assertThat(act("queues/q/msgs/24/delete", "{}").sempError()).isEqualTo("6 NOT_FOUND");
+        assertThat(queue("q")).extracting(MessageView::topic).hasSize(21).doesNotContain("t2", "t5");
+        assertThat(topicEndpoint())
+                .filteredOn(message -> message.state() == MessageState.FREE)
+                .extracting(MessageView::msgId)
+                .containsExactly(6L);
+        assertThat(act("queues/q/msgs/99/delete", "{}").sempError()).isEqualTo("6 NOT_FOUND");
     }
 
     @ParameterizedTest
@@ -136,7 +185,7 @@ class MessagesTest {
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(400);
         assertThat(answer.sempError()).isEqualTo(error);
-        assertThat(server.vpn().messages().calls()).isEmpty();
+        assertThat(engine.actions()).noneMatch(Call::hasReturned);
     }
 
     @ParameterizedTest

@@ -1,18 +1,38 @@
 package io.reprise.broker.web.management;
 
+import static io.reprise.broker.web.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.live.LiveRequest;
+import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.management.EndpointStatistics;
+import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.VpnStatistics;
-import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.replay.ReplayFailure;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.replay.ReplayStatus;
+import io.reprise.broker.model.replay.Replays;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import jakarta.json.JsonObject;
 import java.lang.reflect.RecordComponent;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,13 +47,22 @@ class MonitorAndActionTest {
 
     @Test
     void showsEveryFigureOfAVpnUnderItsOwnName() {
+        MessageVpn vpn = server.broker().vpn("default");
+        List<TopicFilter> filters = List.of(TopicFilter.ofDirectSubscriber("t"));
+        for (int buffer : new int[] {1, 10, 10}) {
+            vpn.live().subscribe(new LiveRequest(filters, new LiveStart.Snapshot(), Duration.ZERO, buffer, 10_000, "c"), () -> {});
+        }
+        Message message = Message.to(TopicName.of("t")).build();
+        server.engine().publish(message, message, message, message);
+        await().until(() -> vpn.live().statistics().slowSubscribersEnded() == 1
+                && vpn.live().statistics().subscribers() == 2);
         Answer answer = server.as("monitor").get("SEMP/v2/monitor/" + VPN);
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.data()).containsKeys(names(VpnStatistics.class)).containsKey("msgVpnName");
         assertThat(answer.data().getString("state")).isEqualTo("ACTIVE");
-        assertThat(answer.data().getInt("subscribers")).isEqualTo(101);
-        assertThat(answer.data().getInt("slowSubscribersEnded")).isEqualTo(114);
+        assertThat(answer.data().getInt("subscribers")).isEqualTo(2);
+        assertThat(answer.data().getInt("slowSubscribersEnded")).isEqualTo(1);
         assertThat(answer.data().getInt("lastMsgId")).isEqualTo(4);
     }
 
@@ -53,6 +82,10 @@ class MonitorAndActionTest {
     @Test
     void showsTheReplayOfAQueue() {
         createQueue("q");
+        // Every field gets a different value, so that a swapped field shows.
+        server.spy().intercept(Replays.class, "status", call -> new ReplayStatus(
+                ReplayState.PENDING_COMPLETE, 31, 32, 33, 34, 35, 36, 37_999, 38_000, 39_000,
+                ReplayFailure.CANCELLED, 40_000, 41, 42, 43, 44_000, 45, 46));
 
         JsonObject queue = server.as("monitor")
                 .get("SEMP/v2/monitor/" + VPN + "/queues/q?select=replay*,lastReplay*")
@@ -68,7 +101,7 @@ class MonitorAndActionTest {
 
     @Test
     void findsTheEndpointsThatAreReplayed() {
-        createQueue("q");
+        replayUnconsumed("q");
 
         Answer some = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues?where=replayState==pending*");
         Answer none = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues?where=replayState==active");
@@ -79,10 +112,12 @@ class MonitorAndActionTest {
 
     @Test
     void countsTheReplaysOfAVpnByTheirStates() {
+        replayUnconsumed("a", "b", "c", "d");
+        server.vpn().replays().cancel(EndpointKind.QUEUE, "d");
         Answer answer = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "?select=msgReplay*");
 
         assertThat(answer.data().toString()).isEqualTo(text("""
-                {'msgReplayInitializingCount':0,'msgReplayActiveCount':3,'msgReplayPendingCompleteCount':0,
+                {'msgReplayInitializingCount':0,'msgReplayActiveCount':0,'msgReplayPendingCompleteCount':3,
                 'msgReplayCompleteCount':0,'msgReplayFailedCount':1}"""));
     }
 
@@ -93,6 +128,9 @@ class MonitorAndActionTest {
     @Test
     void listsQueuesByTheirFigures() {
         createQueue("q");
+        for (int i = 0; i < 6; i++) {
+            server.broker().vpn("default").bind(new BindRequest(EndpointKind.QUEUE, "q", "c" + i));
+        }
 
         Answer some = server.as("operator").get("SEMP/v2/monitor/" + VPN + "/queues?where=bindCount==6");
         Answer none = server.as("operator").get("SEMP/v2/monitor/" + VPN + "/queues?where=bindCount==7");
@@ -123,7 +161,7 @@ class MonitorAndActionTest {
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.data().getInt("deletedMsgCount")).isEqualTo(1);
-        assertThat(server.vpn().published()).isEmpty();
+        assertThat(server.vpn().messages(EndpointKind.QUEUE, "q").count()).isZero();
     }
 
     @Test
@@ -138,21 +176,25 @@ class MonitorAndActionTest {
 
         assertThat(body.sempError()).isEqualTo("11 INVALID_PARAMETER");
         assertThat(parameter.sempError()).isEqualTo("11 INVALID_PARAMETER");
-        assertThat(server.vpn().published()).hasSize(1);
+        assertThat(server.vpn().messages(EndpointKind.QUEUE, "q").count()).isEqualTo(1);
     }
 
     @Test
     void copiesAMessageOfAQueue() {
-        server.as("admin").json("PUT", "SEMP/v2/config/msgVpns/default/queues/q", "{}");
-        String id = new ReplicationGroupMsgId(1, 5).format();
+        createQueue("q");
+        server.engine().createEndpoint(EndpointKind.QUEUE, "other", ">");
+        server.engine().publish(Message.to(TopicName.of("a")).build(), Message.to(TopicName.of("b")).build());
+        String id = server.engine().id(2).format();
         String action = "SEMP/v2/action/msgVpns/default/queues/q/copyMsgFromQueue";
 
         Answer answer = server.as("operator")
                 .json("PUT", action, "{'sourceQueueName':'other','replicationGroupMsgId':'" + id + "'}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        assertThat(answer.data().getInt("msgId")).isEqualTo(77);
-        assertThat(server.vpn().messages().calls()).contains("copy from other 5");
+        assertThat(answer.data().getInt("msgId")).isEqualTo(3);
+        assertThat(server.vpn().messages(EndpointKind.QUEUE, "q").after(0, 10))
+                .extracting(MessageView::topic)
+                .containsExactly("b");
         assertThat(server.as("operator")
                         .json("PUT", action, "{'replicationGroupMsgId':'5'}")
                         .sempDescription())
@@ -174,7 +216,8 @@ class MonitorAndActionTest {
 
     @Test
     void listsAlarmsThatHoldAndThoseThatEnded() {
-        Alarms alarms = server.broker().shared(Alarms.class, Alarms::new);
+        Alarms alarms = new Alarms(); // the engine would clear its own alarms, whose causes are absent
+        server.spy().intercept(Broker.class, "shared", call -> call.arguments().contains(Alarms.class) ? alarms : call.proceed());
         alarms.raise(AlarmCode.MESSAGES_HELD, "default", "queue 'q'", "3 messages", Instant.ofEpochSecond(5));
         alarms.raise(AlarmCode.DATABASE_AWAY, "default", "", "refused", Instant.ofEpochSecond(6));
         alarms.raise(AlarmCode.DATABASE_AWAY, "other", "", "refused", Instant.ofEpochSecond(6));
@@ -201,7 +244,19 @@ class MonitorAndActionTest {
     }
 
     private void createQueue(String name) {
-        server.as("admin").json("POST", "SEMP/v2/config/" + VPN + "/queues", "{'queueName':'" + name + "'}");
+        server.engine().createEndpoint(EndpointKind.QUEUE, name);
+    }
+
+    private void replayUnconsumed(String... queues) {
+        server.vpn().createReplayLog("log", ReplayLogSettings.DEFAULTS.with(
+                Map.of("maxSpoolUsage", 5, "ingressEnabled", true, "egressEnabled", true)));
+        server.engine().publish(Message.to(TopicName.of("t")).build());
+        Replays replays = server.vpn().replays();
+        for (String queue : queues) {
+            server.engine().createEndpoint(EndpointKind.QUEUE, queue, "t");
+            replays.start(EndpointKind.QUEUE, queue, ReplayRequest.from(new ReplayStart.Beginning()));
+            await().until(() -> replays.status(EndpointKind.QUEUE, queue).state() == ReplayState.PENDING_COMPLETE);
+        }
     }
 
     private static String[] names(Class<? extends Record> figures) {

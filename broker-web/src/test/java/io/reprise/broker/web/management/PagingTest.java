@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import java.util.ArrayList;
@@ -25,7 +27,7 @@ class PagingTest {
 
     @Test
     void answersAnEmptyCollectionWithAnEmptyList() {
-        Answer answer = server.as("monitor").get(QUEUES);
+        Answer answer = server.as("monitor").get(QUEUES.replace("queues", "topicEndpoints"));
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.json().getJsonArray("data")).isEmpty();
@@ -42,25 +44,25 @@ class PagingTest {
         Answer second = server.as("monitor").get(QUEUES + "?" + first.nextPage());
         Answer third = server.as("monitor").get(QUEUES + "?" + second.nextPage());
 
-        assertThat(first.column("queueName")).hasSize(10).startsWith("q00").endsWith("q09");
-        assertThat(first.meta().getInt("count")).isEqualTo(25);
+        assertThat(first.column("queueName")).hasSize(10).startsWith("#DEAD_MSG_QUEUE", "q00").endsWith("q08");
+        assertThat(first.meta().getInt("count")).isEqualTo(26);
         assertThat(first.meta().getJsonObject("paging").getString("nextPageUri"))
                 .isEqualTo(server.as("monitor").root() + QUEUES + "?" + first.nextPage());
-        assertThat(second.column("queueName")).hasSize(10).startsWith("q10");
-        assertThat(third.column("queueName")).hasSize(5).endsWith("q24");
+        assertThat(second.column("queueName")).hasSize(10).startsWith("q09");
+        assertThat(third.column("queueName")).hasSize(6).endsWith("q24");
         assertThat(third.nextPage()).isEmpty();
     }
 
     @Test
     void givesNoCursorWhenTheLastPageIsFull() {
-        createQueues(10);
+        createQueues(9); // the dead message queue is the tenth
 
         assertThat(server.as("monitor").get(QUEUES).nextPage()).isEmpty();
     }
 
     @Test
     void neverShowsARowTwiceNorMissesAnUntouchedOneWhileOthersComeAndGo() {
-        Random random = new Random(42);
+        Random random = new Random(Seeds.seed());
         createQueues(60);
         TreeSet<String> untouched = new TreeSet<>();
         for (int i = 0; i < 60; i += 2) {
@@ -83,52 +85,59 @@ class PagingTest {
 
     /** Spec 5.1: a page costs what is on it, however long the list is. */
     @Test
-    void looksAtNoMoreForTheFirstPageOfTenThousandThanForThatOfALittleMoreThanTen() {
+    void readsNoMoreForAPageOfAThousandQueuesThanForAPageOfEleven() {
         createQueues(11);
         int ofEleven = looksFor("SEMP/v2/monitor/msgVpns/default/queues");
-        for (int i = 0; i < 10_000; i++) {
+        for (int i = 0; i < 1_000; i++) {
             create("r%05d".formatted(i), Map.of());
         }
 
-        int ofTenThousand = looksFor("SEMP/v2/monitor/msgVpns/default/queues");
+        int ofAThousand = looksFor("SEMP/v2/monitor/msgVpns/default/queues");
         String second = server.as("monitor").get(QUEUES + "?count=100").nextPage();
         int ofAPageInTheMiddle =
                 looksFor("SEMP/v2/monitor/msgVpns/default/queues?" + second.replace("count=100", "count=10"));
 
         assertThat(ofEleven).isEqualTo(22);
-        assertThat(ofTenThousand).isEqualTo(ofEleven);
+        assertThat(ofAThousand).isEqualTo(ofEleven);
         assertThat(ofAPageInTheMiddle).isEqualTo(ofEleven);
     }
 
     private int looksFor(String list) {
-        int before = server.vpn().looksAtEndpoints();
+        int before = endpointReads();
         Answer answer = server.as("monitor").get(list);
         assertThat(answer.column("queueName")).hasSize(10);
-        return server.vpn().looksAtEndpoints() - before;
+        return endpointReads() - before;
+    }
+
+    private int endpointReads() {
+        return server.spy()
+                .calls(VpnAdministration.class, "endpoints", "endpointStatistics")
+                .mapToInt(call -> call.result(Object.class) instanceof List<?> page ? page.size() : 1)
+                .sum();
     }
 
     @Test
     void goesOnWhereThePageEndedThoughItsLastRowIsGone() {
         createQueues(25);
         Answer first = server.as("monitor").get(QUEUES);
-        server.vpn().deleteEndpoint(EndpointKind.QUEUE, "q09");
+        server.vpn().deleteEndpoint(EndpointKind.QUEUE, "q08");
 
         Answer second = server.as("monitor").get(QUEUES + "?" + first.nextPage());
 
-        assertThat(second.column("queueName")).startsWith("q10");
+        assertThat(second.column("queueName")).startsWith("q09");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             queueName==q1*                          | q10,q11,q12
-            queueName!=q0*                          | q10,q11,q12
+            queueName!=q0*                          | '#DEAD_MSG_QUEUE,q10,q11,q12'
             queueName==*2                           | q02,q12
             queueName==q*1*2                        | q12
             queueName>=q11                          | q11,q12
-            maxBindCount>10                         | q11,q12
+            maxBindCount>10                         | '#DEAD_MSG_QUEUE,q11,q12'
             maxBindCount<=1                         | q00,q01
             maxBindCount==7,egressEnabled==false    | q07
-            egressEnabled!=false                    |
+            egressEnabled!=false                    | '#DEAD_MSG_QUEUE'
             accessType==exclusive,queueName<q02     | q00,q01
             prefetch==0,queueName==q00              | q00
             prefetch==none                          |

@@ -2,15 +2,25 @@ package io.reprise.broker.web.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ReplayLogSettings;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.replay.Replays;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.Call;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestEngine;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -19,16 +29,39 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplayActionsTest {
-    private static final ReplicationGroupMsgId ID = new ReplicationGroupMsgId(7, 42);
     private static final String QUEUE = "queues/a%2Fb";
 
     @RegisterExtension
     final HttpServer server = new HttpServer();
 
+    private final TestEngine engine = server.engine();
+    private final ReplicationGroupMsgId id = engine.id(5);
+
+    /** Messages 1 to 10 are on the queue, and 4 to 23 are in the log. */
     @BeforeEach
     void createEndpoints() {
-        server.as("admin").json("POST", "SEMP/v2/config/msgVpns/default/queues", "{'queueName':'a/b'}");
-        server.as("admin").json("POST", "SEMP/v2/config/msgVpns/default/topicEndpoints", "{'topicEndpointName':'t'}");
+        engine.createEndpoint(EndpointKind.QUEUE, "a/b", "wanted");
+        engine.createEndpoint(EndpointKind.TOPIC_ENDPOINT, "t", "wanted");
+        publish(3, "wanted");
+        server.vpn().createReplayLog("log", ReplayLogSettings.DEFAULTS.with(
+                Map.of("maxSpoolUsage", 5, "ingressEnabled", true, "egressEnabled", true)));
+        publish(7, "wanted");
+        publish(13, "unwanted");
+    }
+
+    private void publish(int count, String topic) {
+        engine.publish(Collections.nCopies(count, Message.to(TopicName.of(topic)).build()).toArray(Message[]::new));
+    }
+
+    /** The actions that reached the engine, such as {@code start queue q}. */
+    private List<String> done() {
+        return engine.actions().stream()
+                .map(call -> call.name() + " " + call.argument(EndpointKind.class).text() + " " + call.argument(String.class))
+                .toList();
+    }
+
+    private Stream<ReplayRequest> requests() {
+        return server.spy().calls(Replays.class, "start", "preview").map(call -> call.argument(ReplayRequest.class));
     }
 
     @Test
@@ -36,8 +69,8 @@ class ReplayActionsTest {
         Answer answer = act("operator", QUEUE + "/startReplay", "{}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        assertThat(server.vpn().replays().done()).containsExactly("start queue a/b");
-        assertThat(server.vpn().replays().requests()).containsExactly(ReplayRequest.from(new ReplayStart.Beginning()));
+        assertThat(done()).containsExactly("start queue a/b");
+        assertThat(requests()).containsExactly(ReplayRequest.from(new ReplayStart.Beginning()));
     }
 
     @Test
@@ -45,8 +78,8 @@ class ReplayActionsTest {
         Answer answer = act("admin", QUEUE + "/startReplay", "{'ratePerSecond':500}");
 
         assertThat(answer.data().getInt("fromTime")).isEqualTo(1_700_000_000);
-        assertThat(answer.data().getInt("firstMsgId")).isEqualTo(11);
-        assertThat(answer.data().getInt("lastMsgId")).isEqualTo(30);
+        assertThat(answer.data().getInt("firstMsgId")).isEqualTo(4);
+        assertThat(answer.data().getInt("lastMsgId")).isEqualTo(23);
         assertThat(answer.data().getInt("loggedMsgCount")).isEqualTo(20);
         assertThat(answer.data().getInt("ratePerSecond")).isEqualTo(500);
         assertThat(answer.data().getBoolean("dryRun")).isFalse();
@@ -64,31 +97,31 @@ class ReplayActionsTest {
 
         act("admin", QUEUE + "/startReplay", "{'fromTime':" + value + "}");
 
-        assertThat(server.vpn().replays().requests())
+        assertThat(requests())
                 .containsExactly(ReplayRequest.from(new ReplayStart.FromTime(time)));
     }
 
     @Test
     void startsATopicEndpointAfterAMessageUpToAnotherAtARate() {
-        ReplicationGroupMsgId last = new ReplicationGroupMsgId(7, 50);
+        ReplicationGroupMsgId last = engine.id(9);
 
         Answer answer = act(
                 "admin",
                 "topicEndpoints/t/startReplay",
-                "{'afterMsg':'" + ID + "','toMsg':'" + last + "','ratePerSecond':1000000}");
+                "{'afterMsg':'" + id + "','toMsg':'" + last + "','ratePerSecond':1000000}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        assertThat(server.vpn().replays().done()).containsExactly("start topic endpoint t");
-        assertThat(server.vpn().replays().requests())
+        assertThat(done()).containsExactly("start topic endpoint t");
+        assertThat(requests())
                 .containsExactly(
-                        new ReplayRequest(new ReplayStart.AfterMessage(ID), new ReplayEnd.AtMessage(last), 1_000_000));
+                        new ReplayRequest(new ReplayStart.AfterMessage(id), new ReplayEnd.AtMessage(last), 1_000_000));
     }
 
     @Test
     void endsAtATime() {
         act("admin", QUEUE + "/startReplay", "{'fromTime':5,'toTime':5}");
 
-        assertThat(server.vpn().replays().requests())
+        assertThat(requests())
                 .containsExactly(new ReplayRequest(
                         new ReplayStart.FromTime(Instant.ofEpochSecond(5)),
                         new ReplayEnd.AtTime(Instant.ofEpochSecond(5)),
@@ -125,13 +158,13 @@ class ReplayActionsTest {
                 "{'replayLogName':''}                       | replayLogName: ''"
             })
     void refusesWhatItDoesNotUnderstandAndDoesNothing(String body, String description) {
-        Answer answer = act("admin", QUEUE + "/startReplay", body.replace("RMID", ID.format()));
+        Answer answer = act("admin", QUEUE + "/startReplay", body.replace("RMID", id.format()));
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.sempError()).isEqualTo("11 INVALID_PARAMETER");
         assertThat(answer.sempDescription()).contains(description);
-        assertThat(server.vpn().replays().done()).isEmpty();
-        assertThat(server.vpn().replays().requests()).isEmpty();
+        assertThat(done()).isEmpty();
+        assertThat(requests()).isEmpty();
     }
 
     @Test
@@ -150,18 +183,18 @@ class ReplayActionsTest {
         Answer answer = act("admin", QUEUE + "/" + action, "{}");
 
         assertThat(answer.sempError()).isEqualTo("11 INVALID_PARAMETER");
-        assertThat(server.vpn().replays().done()).isEmpty();
+        assertThat(done()).isEmpty();
     }
 
     @Test
     void looksOnlyIfItIsADryRun() {
         Answer answer = act("admin", QUEUE + "/startReplay", "{'dryRun':true}");
 
-        assertThat(server.vpn().replays().done()).containsExactly("preview queue a/b");
+        assertThat(done()).containsExactly("preview queue a/b");
         assertThat(answer.data().getBoolean("dryRun")).isTrue();
         assertThat(answer.data().getInt("loggedMsgCount")).isEqualTo(20);
         assertThat(answer.data().getInt("matchingMsgCount")).isEqualTo(7);
-        assertThat(answer.data().getInt("removedMsgCount")).isEqualTo(5);
+        assertThat(answer.data().getInt("removedMsgCount")).isEqualTo(10);
         assertThat(answer.data().getInt("removedNotLoggedMsgCount")).isEqualTo(3);
         assertThat(answer.data().getBoolean("topicFilterEnabled")).isFalse();
         assertThat(answer.data().getString("topicFilterRemark")).isEmpty();
@@ -169,7 +202,7 @@ class ReplayActionsTest {
 
     @Test
     void saysInADryRunWhatTheTopicFilterMeans() {
-        server.vpn().replays().filterTopics();
+        server.as("admin").json("PATCH", "SEMP/v2/config/msgVpns/default/replayLogs/log", "{'topicFilterEnabled':true}");
 
         Answer answer = act("admin", QUEUE + "/startReplay", "{'dryRun':true}");
 
@@ -189,7 +222,7 @@ class ReplayActionsTest {
         "DATABASE_UNAVAILABLE,             89 NOT_ALLOWED, 503"
     })
     void passesOnWhyTheEngineRefuses(ErrorCode code, String sempError, int status) {
-        server.vpn().replays().refuse(code);
+        server.spy().refuse(Replays.class, "start", code);
 
         Answer answer = act("admin", QUEUE + "/startReplay", "{}");
 
@@ -199,11 +232,10 @@ class ReplayActionsTest {
 
     @Test
     void takesTheNameOfTheVpnsLog() {
-        server.vpn().createReplayLog("log", ReplayLogSettings.DEFAULTS);
-        String message = "{'replicationGroupMsgId':'" + ID + "','sourceReplayLogName':'log'}";
+        String message = "{'replicationGroupMsgId':'" + id + "','sourceReplayLogName':'log'}";
 
-        Answer start = act("admin", QUEUE + "/startReplay", "{'replayLogName':'log'}");
         Answer copy = act("admin", QUEUE + "/copyMsgFromReplayLog", message);
+        Answer start = act("admin", QUEUE + "/startReplay", "{'replayLogName':'log'}");
 
         assertThat(start.status()).as(start.text()).isEqualTo(200);
         assertThat(copy.status()).as(copy.text()).isEqualTo(200);
@@ -212,10 +244,10 @@ class ReplayActionsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void doesNothingIfAnotherLogIsMeant(boolean exists) {
-        if (exists) {
-            server.vpn().createReplayLog("log", ReplayLogSettings.DEFAULTS);
+        if (!exists) {
+            server.vpn().deleteReplayLog("log", -1);
         }
-        String message = "{'replicationGroupMsgId':'" + ID + "','sourceReplayLogName':'olg'}";
+        String message = "{'replicationGroupMsgId':'" + id + "','sourceReplayLogName':'olg'}";
 
         Answer start = act("admin", QUEUE + "/startReplay", "{'replayLogName':'olg'}");
         Answer copy = act("admin", QUEUE + "/copyMsgFromReplayLog", message);
@@ -225,7 +257,7 @@ class ReplayActionsTest {
         assertThat(start.sempDescription())
                 .contains("replay log 'olg' of VPN 'default': does not exist")
                 .contains(exists ? "'log'" : "no log");
-        assertThat(server.vpn().replays().done()).isEmpty();
+        assertThat(done()).isEmpty();
     }
 
     @ParameterizedTest
@@ -235,7 +267,7 @@ class ReplayActionsTest {
 
         assertThat(answer.sempError()).isEqualTo("6 NOT_FOUND");
         assertThat(answer.sempDescription()).contains("queue 'none'");
-        assertThat(server.vpn().replays().done()).isEmpty();
+        assertThat(done()).isEmpty();
     }
 
     @ParameterizedTest
@@ -260,7 +292,7 @@ class ReplayActionsTest {
         assertThat(answer.status()).as(answer.text()).isEqualTo(status);
         assertThat(dryRun.status()).isEqualTo(status);
         assertThat(cancel.status()).isEqualTo(403);
-        assertThat(server.vpn().replays().done()).hasSize(status == 200 ? 2 : 0);
+        assertThat(done()).hasSize(status == 200 ? 2 : 0);
     }
 
     @Test
@@ -273,10 +305,11 @@ class ReplayActionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"{}", "{'forceComplete':true}", "{'forceComplete':false}"})
     void cancels(String body) {
+        server.vpn().replays().start(EndpointKind.QUEUE, "a/b", ReplayRequest.from(new ReplayStart.Beginning()));
         Answer answer = act("operator", QUEUE + "/cancelReplay", body);
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        assertThat(server.vpn().replays().done()).containsExactly("cancel queue a/b");
+        assertThat(done()).containsExactly("cancel queue a/b");
     }
 
     @ParameterizedTest
@@ -285,24 +318,22 @@ class ReplayActionsTest {
         Answer answer = act("operator", QUEUE + "/cancelReplay", body);
 
         assertThat(answer.sempError()).isEqualTo("11 INVALID_PARAMETER");
-        assertThat(server.vpn().replays().done()).isEmpty();
+        assertThat(done()).isEmpty();
     }
 
     @Test
     void saysThatNoReplayRuns() {
-        server.vpn().replays().refuse(ErrorCode.REPLAY_NOT_RUNNING);
-
         assertThat(act("operator", QUEUE + "/cancelReplay", "{}").sempError()).isEqualTo("89 NOT_ALLOWED");
     }
 
     @Test
     void copiesAMessageOfTheLog() {
-        Answer answer = act("operator", QUEUE + "/copyMsgFromReplayLog", "{'replicationGroupMsgId':'" + ID + "'}");
+        Answer answer = act("operator", QUEUE + "/copyMsgFromReplayLog", "{'replicationGroupMsgId':'" + id + "'}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        assertThat(server.vpn().replays().done()).containsExactly("copy " + ID + " to queue a/b");
-        assertThat(answer.data().getString("replicationGroupMsgId"))
-                .isEqualTo(new ReplicationGroupMsgId(7, 99).format());
+        assertThat(engine.actions()).extracting(Call::arguments).containsExactly(List.of(id, EndpointKind.QUEUE, "a/b"));
+        assertThat(answer.data().getString("replicationGroupMsgId")).isEqualTo(engine.id(24).format());
+        assertThat(server.vpn().messages(EndpointKind.QUEUE, "a/b").message(24)).isPresent();
     }
 
     @ParameterizedTest
@@ -317,7 +348,7 @@ class ReplayActionsTest {
         Answer answer = act("operator", QUEUE + "/copyMsgFromReplayLog", body);
 
         assertThat(answer.sempError()).isEqualTo(sempError);
-        assertThat(server.vpn().replays().done()).isEmpty();
+        assertThat(done()).isEmpty();
     }
 
     private Answer act(String user, String action, String body) {

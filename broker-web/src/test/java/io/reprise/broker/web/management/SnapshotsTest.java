@@ -2,8 +2,6 @@ package io.reprise.broker.web.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.model.live.LiveMessage;
-import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.Answer;
@@ -25,9 +23,7 @@ class SnapshotsTest {
                     .text("of " + subject)
                     .retained(true)
                     .build();
-            server.vpn()
-                    .live()
-                    .putSnapshot(new LiveMessage(message, true, SubjectPosition.NONE, SubjectPosition.NONE, 5_000));
+            server.engine().publish(message);
         }
     }
 
@@ -53,7 +49,7 @@ class SnapshotsTest {
         String one = SNAPSHOTS + "/prices%2FA";
 
         assertThat(server.as("admin").get(one).data())
-                .hasToString("{\"msgVpnName\":\"default\",\"subject\":\"prices/A\",\"msgId\":7,\"spooledTime\":5,"
+                .hasToString("{\"msgVpnName\":\"default\",\"subject\":\"prices/A\",\"msgId\":2,\"spooledTime\":1700000000,"
                         + "\"inMemory\":true,\"messageId\":\"\",\"correlationId\":\"\",\"type\":\"\",\"contentType\":\"\","
                         + "\"replyTo\":\"\",\"properties\":{},\"bodyKind\":\"text\",\"payloadSize\":11,"
                         + "\"payloadPreview\":\"of prices/A\"}");

@@ -6,9 +6,9 @@ import io.cloudevents.CloudEvent;
 import io.cloudevents.core.builder.CloudEventBuilder;
 import io.cloudevents.http.HttpMessageFactory;
 import io.cloudevents.jackson.JsonFormat;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import java.net.URI;
@@ -34,6 +34,8 @@ class CloudEventTest {
 
     @RegisterExtension
     final HttpServer server = new HttpServer();
+
+    private int sentCount;
 
     static Stream<CloudEvent> events() {
         CloudEventBuilder least = CloudEventBuilder.v1()
@@ -63,6 +65,7 @@ class CloudEventTest {
     @ParameterizedTest
     @MethodSource("events")
     void isTheSameMessageInBothModesAndComesBackAsItWas(CloudEvent event) {
+        server.engine().createEndpoint(EndpointKind.QUEUE, "q", "events");
         Message binary = sentBinary(event);
         Message structured = sentStructured(event);
 
@@ -71,8 +74,11 @@ class CloudEventTest {
         assertThat(structured.bodyKind()).isEqualTo(binary.bodyKind());
         assertThat(structured.body()).isEqualTo(binary.body());
         assertThat(properties(event)).isEqualTo(binary.properties());
-        assertThat(attributes(received(binary))).isEqualTo(attributes(event));
-        assertThat(dataOf(received(binary))).isEqualTo(dataOf(event));
+        for (String mode : List.of("binary", "structured")) {
+            CloudEvent received = received();
+            assertThat(attributes(received)).as(mode).isEqualTo(attributes(event));
+            assertThat(dataOf(received)).as(mode).isEqualTo(dataOf(event));
+        }
     }
 
     private static Map<String, String> properties(CloudEvent event) {
@@ -114,20 +120,19 @@ class CloudEventTest {
     }
 
     private Message sent(byte[] body, String... headers) {
-        server.vpn().published().clear();
-        server.vpn().answerPublishesWith(new CommitOutcome.Stored(1, 1));
         Answer answer = server.as("client").call("POST", TOPIC, BodyPublishers.ofByteArray(body), headers);
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        assertThat(server.vpn().published()).hasSize(1);
-        return server.vpn().published().get(0);
+        sentCount++;
+        assertThat(server.engine().published()).hasSize(sentCount);
+        return server.engine().published().get(sentCount - 1);
     }
 
-    private CloudEvent received(Message message) {
+    private CloudEvent received() {
         String consumers = "rest/v1/default/QUEUE/q/consumers";
-        server.vpn().consumption().put(message);
         String id = server.as("client").json("POST", consumers, "{}").json().getString("consumerId");
         Answer answer = server.as("client").json("POST", consumers + "/" + id + "/messages", "{}");
         server.as("client").json("POST", consumers + "/" + id + "/settlements", "{'accept':['1']}");
+        server.as("client").delete(consumers + "/" + id);
         String json = answer.json()
                 .getJsonArray("messages")
                 .getJsonObject(0)
@@ -249,7 +254,6 @@ class CloudEventTest {
         String event = "{\"specversion\":\"1.0\",\"id\":\"1\",\"source\":\"/s\",\"type\":\"t\",\"mine\":null}";
 
         sent(event.getBytes(StandardCharsets.UTF_8), "Content-Type", STRUCTURED + "; charset=UTF-8", "ce-id", "1");
-        server.vpn().published().clear();
         Answer other = server.as("client").post(TOPIC, event, "Content-Type", STRUCTURED, "ce-id", "2");
         Answer more = server.as("client").post(TOPIC, event, "Content-Type", STRUCTURED, "ce-mine", "2");
 
@@ -261,6 +265,6 @@ class CloudEventTest {
         assertThat(answer.status()).as(answer.text()).isEqualTo(400);
         assertThat(answer.json().getString("code")).as(answer.text()).isEqualTo(code);
         assertThat(answer.json().getString("detail")).contains(detail);
-        assertThat(server.vpn().published()).isEmpty();
+        assertThat(server.engine().published()).hasSize(sentCount);
     }
 }

@@ -2,6 +2,7 @@ package io.reprise.broker.web.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorKind;
 import io.reprise.broker.model.message.BodyKind;
@@ -33,12 +34,12 @@ class PublishTest {
 
     @Test
     void sendsTextToATopicAndAnswersWithItsId() {
-        server.vpn().answerPublishesWith(new CommitOutcome.Stored(4711, 1));
+        server.engine().publish(Message.to(TopicName.of("earlier")).build());
 
         Answer answer = server.as("client").post(TOPIC + "a/b", "Grüße", "Content-Type", "text/plain");
 
         assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.text()).isEqualTo("{\"msgId\":4711}");
+        assertThat(answer.text()).isEqualTo("{\"msgId\":2}");
         Message message = published();
         assertThat(message.topic()).isEqualTo(TopicName.of("a/b"));
         assertThat(message.bodyKind()).isEqualTo(BodyKind.TEXT);
@@ -52,9 +53,12 @@ class PublishTest {
 
     @Test
     void sendsToAQueueByItsNetworkTopic() {
+        server.engine().createEndpoint(EndpointKind.QUEUE, "a/b c");
+
         server.as("client").post("rest/v1/default/QUEUE/a%2Fb%20c", "x");
 
         assertThat(published().topic()).isEqualTo(TopicName.queueTopic("a/b c"));
+        assertThat(server.vpn().messages(EndpointKind.QUEUE, "a/b c").count()).isEqualTo(1);
     }
 
     @ParameterizedTest
@@ -211,7 +215,7 @@ class PublishTest {
 
         assertProblem(answer, 400, code);
         assertThat(answer.json().getString("detail")).contains(text);
-        assertThat(server.vpn().published()).isEmpty();
+        assertThat(server.engine().published()).isEmpty();
     }
 
     @Test
@@ -220,8 +224,8 @@ class PublishTest {
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.text()).isEqualTo("{\"direct\":true}");
-        assertThat(server.vpn().published()).isEmpty();
-        assertThat(server.vpn().live().published())
+        assertThat(server.engine().published()).isEmpty();
+        assertThat(server.engine().publishedDirect())
                 .extracting(Message::deliveryMode)
                 .containsExactly(DeliveryMode.DIRECT);
     }
@@ -240,7 +244,7 @@ class PublishTest {
                         "1");
 
         assertProblem(answer, 400, "invalid-parameter");
-        assertThat(server.vpn().live().published()).isEmpty();
+        assertThat(server.engine().publishedDirect()).isEmpty();
     }
 
     @Test
@@ -298,7 +302,7 @@ class PublishTest {
                         "text/plain");
 
         assertProblem(answer, 400, "invalid-parameter");
-        assertThat(server.vpn().published()).isEmpty();
+        assertThat(server.engine().published()).isEmpty();
     }
 
     @Test
@@ -311,18 +315,18 @@ class PublishTest {
 
         assertProblem(declared, 413, "message-too-big");
         assertProblem(chunked, 413, "message-too-big");
-        assertThat(server.vpn().published()).isEmpty();
+        assertThat(server.engine().published()).isEmpty();
     }
 
     @Test
     void takesABodyOfTheLargestSize() {
-        byte[] body = new byte[PayloadType.MAX_BYTES];
+        byte[] body = new byte[PayloadType.MAX_BYTES - "a".length()]; // the topic counts too
         Arrays.fill(body, (byte) 'x');
 
         Answer answer = server.as("client").call("POST", TOPIC + "a", BodyPublishers.ofByteArray(body));
 
         assertThat(answer.status()).isEqualTo(200);
-        assertThat(published().body()).hasSize(PayloadType.MAX_BYTES);
+        assertThat(published().body()).hasSize(body.length);
     }
 
     static Stream<ErrorCode> nacks() {
@@ -332,7 +336,7 @@ class PublishTest {
     @ParameterizedTest
     @MethodSource("nacks")
     void answersANackWithItsStatusAndReason(ErrorCode code) {
-        server.vpn().answerPublishesWith(new CommitOutcome.Rejected(code, "queue 'q': full"));
+        server.engine().failCommits(new CommitOutcome.Rejected(code, "queue 'q': full"));
 
         Answer answer = server.as("client").post(TOPIC + "a", "x");
 
@@ -345,7 +349,7 @@ class PublishTest {
 
     @Test
     void answers504WhenTheOutcomeIsUnknown() {
-        server.vpn().answerPublishesWith(new CommitOutcome.Unknown("lost the database"));
+        server.engine().failCommits(new CommitOutcome.Unknown("lost the database"));
 
         Answer answer = server.as("client").post(TOPIC + "a", "x");
 
@@ -354,7 +358,7 @@ class PublishTest {
 
     @Test
     void acknowledgesADuplicateWithoutAnId() {
-        server.vpn().answerPublishesWith(new CommitOutcome.Stored(0, 0));
+        server.as("client").post(TOPIC + "a", "x", "Reprise-Publisher-Id", "p", "Reprise-Publisher-Sequence", "1");
 
         Answer answer = server.as("client")
                 .post(TOPIC + "a", "x", "Reprise-Publisher-Id", "p", "Reprise-Publisher-Sequence", "1");
@@ -385,8 +389,8 @@ class PublishTest {
     }
 
     private Message published() {
-        assertThat(server.vpn().published()).hasSize(1);
-        return server.vpn().published().get(0);
+        assertThat(server.engine().published()).hasSize(1);
+        return server.engine().published().get(0);
     }
 
     private static void assertProblem(Answer answer, int status, String code) {

@@ -1,7 +1,7 @@
 package io.reprise.broker.web.messaging;
 
+import static io.reprise.broker.web.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.web.HttpServer;
@@ -26,7 +26,7 @@ class RawRequestsTest {
             "{\"specversion\":\"1.0\",\"id\":\"1\",\"source\":\"/s\",\"type\":\"t\",\"data\":1}";
 
     @RegisterExtension
-    final HttpServer server = new HttpServer();
+    final HttpServer server = new HttpServer().withQueue();
 
     private Socket sent(String path, String rest) throws IOException {
         URI root = server.as("client").root();
@@ -48,7 +48,7 @@ class RawRequestsTest {
     }
 
     private List<Message> published() {
-        return server.vpn().published();
+        return server.engine().published();
     }
 
     /** Whatever the server does about it, another request is served, and then it has been dealt with. */
@@ -56,9 +56,9 @@ class RawRequestsTest {
         assertThat(server.as("client").post(TOPIC, "the next").status()).isEqualTo(200);
         assertThat(published().stream().map(message -> new String(message.body(), StandardCharsets.UTF_8)))
                 .containsExactly("the next");
-        assertThat(server.vpn().live().published()).isEmpty();
-        assertThat(server.vpn().consumption().events()).isEmpty();
-        assertThat(server.vpn().consumption().binds()).isEmpty();
+        assertThat(server.engine().publishedDirect()).isEmpty();
+        assertThat(server.queue().events()).isEmpty();
+        assertThat(server.queue().binds()).isEmpty();
     }
 
     @ParameterizedTest

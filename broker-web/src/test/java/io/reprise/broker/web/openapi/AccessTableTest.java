@@ -30,6 +30,8 @@ class AccessTableTest {
     @RegisterExtension
     final HttpServer server = new HttpServer();
 
+    private final Stage stage = new Stage(server);
+
     private final Map<String, String> table = table();
 
     @Test
@@ -60,8 +62,8 @@ class AccessTableTest {
     @Test
     void refusesWhoIsNotNamedAndNothingHappens() {
         for (ExampleRequest request : ExampleRequest.all()) {
-            Stage.create(server);
-            String before = Stage.everything(server);
+            stage.create();
+            List<Object> before = stage.everything();
 
             Stream.concat(Stream.of("guest"), ROLES.stream())
                     .filter(user -> !isAllowed(user, request))
@@ -70,7 +72,7 @@ class AccessTableTest {
                 assertRefused(request, 401, sendAsNobody(request));
             }
 
-            assertThat(Stage.everything(server)).as(request.id()).isEqualTo(before);
+            assertThat(stage.everything()).as(request.id()).isEqualTo(before);
         }
     }
 
@@ -79,7 +81,7 @@ class AccessTableTest {
         for (ExampleRequest request : ExampleRequest.all()) {
             for (String user : ROLES) {
                 if (isAllowed(user, request)) {
-                    Stage.create(server);
+                    stage.create();
                     assertThat(send(request, user).status())
                             .as(request.id() + " by " + user)
                             .isNotIn(401, 403, 404, 405, 415, 500);

@@ -18,15 +18,17 @@ class ConditionsTest {
     @RegisterExtension
     final HttpServer server = new HttpServer();
 
+    private final Stage stage = new Stage(server);
+
     @BeforeEach
     void createWhatTheExamplesName() {
-        Stage.create(server);
+        stage.create();
     }
 
     @Test
     void areTakenWhereTheDocumentSaysSoAndRefusedByNameElsewhere() {
         for (ExampleRequest request : operations().toList()) {
-            String before = Stage.everything(server);
+            List<Object> before = stage.everything();
             for (String header : List.of(IF_MATCH, IF_NONE_MATCH)) {
                 boolean taken = request.parameters("header").contains(header);
 
@@ -41,10 +43,10 @@ class ConditionsTest {
                             .as(request.id())
                             .contains("header " + header)
                             .contains("allowed: ");
-                    assertThat(Stage.everything(server)).as(request.id()).isEqualTo(before);
+                    assertThat(stage.everything()).as(request.id()).isEqualTo(before);
                 }
             }
-            Stage.create(server);
+            stage.create();
         }
     }
 
@@ -98,7 +100,7 @@ class ConditionsTest {
     void ofAChangeAreComparedAsHttpSays() {
         for (ExampleRequest request : conditional("PUT", "PATCH", "DELETE").toList()) {
             String tag = server.as("admin").get(pathOf(request)).header("ETag");
-            String before = Stage.everything(server);
+            List<Object> before = stage.everything();
 
             assertRefused(request, call(request, IF_NONE_MATCH, "*"));
             assertRefused(request, call(request, IF_MATCH, "\"*\""));
@@ -111,13 +113,13 @@ class ConditionsTest {
                 assertRefused(request, call(request, IF_NONE_MATCH, "\"a\"", IF_NONE_MATCH, tag));
                 assertRefused(request, call(request, IF_MATCH, tag, IF_NONE_MATCH, tag));
             }
-            assertThat(Stage.everything(server)).as(request.id()).isEqualTo(before);
+            assertThat(stage.everything()).as(request.id()).isEqualTo(before);
 
             Answer done = tag.isEmpty()
                     ? call(request, IF_MATCH, "*", IF_NONE_MATCH, "\"a\"")
                     : call(request, IF_MATCH, "\"a\" ,\t" + tag, IF_NONE_MATCH, "\"a\"");
             assertThat(done.status()).as(request + done.text()).isEqualTo(200);
-            Stage.create(server);
+            stage.create();
         }
     }
 
@@ -129,15 +131,15 @@ class ConditionsTest {
             }
             Answer gone = server.as("admin").delete(request.path());
             assertThat(gone.status()).as(request + gone.text()).isEqualTo(200);
-            String before = Stage.everything(server);
+            List<Object> before = stage.everything();
 
             assertRefused(request, call(request, IF_MATCH, "*"));
             assertRefused(request, call(request, IF_MATCH, "\"1\""));
-            assertThat(Stage.everything(server)).as(request.id()).isEqualTo(before);
+            assertThat(stage.everything()).as(request.id()).isEqualTo(before);
 
             Answer made = call(request, IF_NONE_MATCH, "*");
             assertThat(made.status()).as(request + made.text()).isEqualTo(200);
-            Stage.create(server);
+            stage.create();
         }
     }
 

@@ -22,9 +22,16 @@ record ExampleRequest(Operation operation, String verb, String path, String body
     /** What stands for ids that only the server knows. */
     private static final String SOME_MESSAGE = "rmid1:00000-00000000001-00000000-00000001";
 
+    static final OpenAPI DOCUMENT = OpenApiDocument.build();
+
+    private static final List<ExampleRequest> ALL = List.copyOf(examples(DOCUMENT));
+
     /** One for each operation. */
     static List<ExampleRequest> all() {
-        OpenAPI document = OpenApiDocument.build();
+        return ALL;
+    }
+
+    private static List<ExampleRequest> examples(OpenAPI document) {
         List<ExampleRequest> result = new ArrayList<>();
         document.getPaths()
                 .forEach((path, item) -> item.readOperationsMap()

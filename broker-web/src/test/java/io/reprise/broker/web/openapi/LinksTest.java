@@ -21,9 +21,11 @@ class LinksTest {
     @RegisterExtension
     final HttpServer server = new HttpServer();
 
+    private final Stage stage = new Stage(server);
+
     @Test
     void anObjectLinksToEachCollectionBelowIt() {
-        Stage.create(server);
+        stage.create();
         Map<String, List<String>> missing = new TreeMap<>();
 
         int[] looked = {0};

@@ -1,33 +1,27 @@
 package io.reprise.broker.web.openapi;
 
+import io.reprise.broker.model.definition.Definitions;
 import io.reprise.broker.web.HttpCalls;
 import io.reprise.broker.web.HttpServer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** What the examples of the document name: created in the broker in memory, and looked at as a whole. Stateless. */
+/** Creates the objects that the document's examples name, and captures the broker's state. */
 final class Stage {
     private static final String CONFIG = "SEMP/v2/config/msgVpns/default/";
-    private static final List<String> ALL_THERE_IS = List.of(
-            "SEMP/v2/config/msgVpns",
-            CONFIG + "queues",
-            CONFIG + "queues/orders%2Feu/subscriptions",
-            CONFIG + "topicEndpoints",
-            CONFIG + "topicEndpoints/audit/subscriptions",
-            CONFIG + "aclProfiles",
-            CONFIG + "aclProfiles/sensors/clientConnectExceptions",
-            CONFIG + "aclProfiles/sensors/publishTopicExceptions",
-            CONFIG + "aclProfiles/sensors/subscribeTopicExceptions",
-            CONFIG + "clientUsernames",
-            CONFIG + "restDeliveryPoints",
-            CONFIG + "restDeliveryPoints/shop/restConsumers",
-            CONFIG + "restDeliveryPoints/shop/queueBindings",
-            CONFIG + "replayLogs",
-            CONFIG + "replayLogs/all/topicFilterSubscriptions");
 
-    private Stage() {}
+    private final HttpServer server;
+    private @Nullable Definitions staged;
 
-    /** Puts everything there that is missing; what is there stays. */
-    static void create(HttpServer server) {
+    Stage(HttpServer server) {
+        this.server = server;
+    }
+
+    /** Creates or resets the objects, unless nothing has changed since the last call. */
+    void create() {
+        if (definitions().equals(staged)) {
+            return;
+        }
         HttpCalls admin = server.as("admin");
         admin.json("PUT", "SEMP/v2/config/msgVpns/orders", "{}");
         admin.json("PUT", CONFIG + "queues/orders%2Feu", "{'owner':'client'}");
@@ -44,17 +38,15 @@ final class Stage {
         admin.json("PUT", CONFIG + "restDeliveryPoints/shop/queueBindings/orders%2Feu", "{}");
         admin.json("PUT", CONFIG + "replayLogs/all", "{}");
         admin.json("PUT", CONFIG + "replayLogs/all/topicFilterSubscriptions/orders%2F%3E", "{}");
+        staged = definitions();
     }
 
-    /** Everything there is, as text that is the same as long as nothing changes. */
-    static String everything(HttpServer server) {
-        StringBuilder result = new StringBuilder();
-        for (String path : ALL_THERE_IS) {
-            result.append(server.as("admin").get(path + "?count=100").text()).append('\n');
-        }
-        return result.append(server.vpn().published())
-                .append(server.vpn().messages().calls())
-                .append(server.vpn().replays().done())
-                .toString();
+    /** A value that stays equal as long as nothing is configured, published or acted on. */
+    List<Object> everything() {
+        return List.of(definitions(), server.engine().published(), server.engine().actions());
+    }
+
+    private Definitions definitions() {
+        return server.broker().definitions().export(server.broker().vpnNames());
     }
 }

@@ -18,9 +18,11 @@ class StrictnessTest {
     @RegisterExtension
     final HttpServer server = new HttpServer();
 
+    private final Stage stage = new Stage(server);
+
     @BeforeEach
     void createWhatTheExamplesName() {
-        Stage.create(server);
+        stage.create();
     }
 
     @Test
@@ -45,7 +47,7 @@ class StrictnessTest {
     void takesTheDocumentedAttributesAndNoOthers() {
         for (ExampleRequest request : ExampleRequest.all()) {
             request.takes().ifPresent(schema -> {
-                Stage.create(server);
+                stage.create();
                 Answer answer = server.as("admin").json(request.verb(), request.path(), "{'unheardOf':1}");
 
                 assertThat(answer.status()).as(request.id() + answer.text()).isEqualTo(400);
@@ -61,7 +63,7 @@ class StrictnessTest {
 
     private static Set<String> properties(String schema) {
         Schema<?> found = Objects.requireNonNull(
-                OpenApiDocument.build().getComponents().getSchemas().get(schema));
+                ExampleRequest.DOCUMENT.getComponents().getSchemas().get(schema));
         return Objects.requireNonNull(found.getProperties()).keySet();
     }
 }

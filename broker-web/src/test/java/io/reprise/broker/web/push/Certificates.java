@@ -89,6 +89,11 @@ final class Certificates {
     private static void keytool(Path store, List<String> options) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
+        for (String option : System.getProperty("test.jit.args", "-Xshare:auto").split(" +", -1)) {
+            command.add("-J" + option);
+        }
+        // Stretching the password of a throwaway key store takes most of the tool's time.
+        List.of("keyPbe", "certPbe", "mac").forEach(use -> command.add("-J-Dkeystore.pkcs12." + use + "IterationCount=1"));
         command.addAll(options);
         command.addAll(List.of("-keystore", store.toString(), "-storetype", "PKCS12", "-storepass", PASSWORD));
         try {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.Socket;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
@@ -123,7 +124,7 @@ class OddAnswersTest extends PushStage {
 
             start("127.0.0.1");
 
-            eventually(() ->
+            retryUntil(() ->
                     IntStream.rangeClosed(1, 50).allMatch(n -> queue.events().contains("accepted " + n)));
             assertThat(target.requests()).as("body and count").doesNotHaveDuplicates();
             assertThat(target.requests().size() + failures()).isGreaterThanOrEqualTo(50);
@@ -178,9 +179,13 @@ class OddAnswersTest extends PushStage {
             configure(target.port(), Map.of("maxPostWaitTime", patienceSeconds));
 
             start("127.0.0.1");
+            if (patienceSeconds == 1) {
+                eventually(() -> said.get() > 0);
+                passSeconds(1);
+            }
 
             eventually(() -> queue.events().contains("accepted 1"));
-            assertThat(queue.events()).startsWith("failed 1").endsWith("accepted 1");
+            assertThat(queue.events()).containsExactly("failed 1", "accepted 1");
             eventually(() -> ended.getCount() == 0); // its connection was broken off
             if (patienceSeconds == 30) {
                 assertThat(said.get()).isLessThan(FAR_TOO_MUCH_BYTES / 10);
@@ -197,8 +202,14 @@ class OddAnswersTest extends PushStage {
 
             start("127.0.0.1");
 
-            eventually(() -> !settled().isEmpty());
-            assertThat(settled().get(0)).isEqualTo("failed 1");
+            try (Socket connection = deaf.accept()) {
+                assertThat(connection.getInputStream().read()).as("the request has begun").isEqualTo('P');
+                passSeconds(1);
+
+                eventually(() -> !settled().isEmpty());
+                assertThat(settled().get(0)).isEqualTo("failed 1");
+                pushing.stop();
+            }
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.reprise.broker.web.push;
 
-import static org.awaitility.Awaitility.await;
+import static io.reprise.broker.web.Waiting.await;
 
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.Alarms;
@@ -11,8 +11,10 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.FakeBroker;
-import io.reprise.broker.web.FakeConsumption;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.web.TestEngine;
+import io.reprise.broker.web.TestQueue;
+import io.reprise.broker.web.TickedExecutor;
 import io.reprise.broker.web.settings.AllowedTargets;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -21,19 +23,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 
-/** A broker with one REST delivery point, {@code shop}, of one target and the queue {@code orders}, which is in memory. */
+/** An engine with the queue {@code orders} and the REST delivery point {@code shop}. Time passes only when a test says so. */
 abstract class PushStage {
     static final ObjectName POINT = ObjectName.of(ObjectKind.REST_DELIVERY_POINT, "shop");
     static final ObjectName CONSUMER = new ObjectName(ObjectKind.REST_CONSUMER, "shop", "hook");
     static final ObjectName BINDING = new ObjectName(ObjectKind.QUEUE_BINDING, "shop", "orders");
 
-    final FakeBroker broker = new FakeBroker();
-    final FakeConsumption queue = broker.fakeVpn("default").consumption();
-    final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(3);
+    final TestEngine engine = new TestEngine();
+    final Broker broker = engine.broker();
+    final TestQueue queue = new TestQueue(engine, "orders");
+    final TickedExecutor executor = new TickedExecutor();
     final List<Thread> threads = new CopyOnWriteArrayList<>();
     final Pushing pushing = new Pushing();
     final WebHook hook = new WebHook();
@@ -44,8 +46,9 @@ abstract class PushStage {
 
     void start(String allowed, HostResolver resolver) {
         pushing.start(
-                () -> broker,
-                new Pushing.Parts(executor, executor, this::thread, AllowedTargets.parse(allowed), resolver));
+                engine::observed,
+                new Pushing.Parts(executor, executor, this::thread, AllowedTargets.parse(allowed), resolver, engine::now));
+        tick();
     }
 
     private Thread thread(Runnable task) {
@@ -58,11 +61,12 @@ abstract class PushStage {
     void stop() {
         pushing.stop();
         hook.close();
+        engine.close();
         executor.shutdownNow();
     }
 
     void configure(int port, Map<String, ?> more) {
-        var objects = broker.fakeVpn("default").objects();
+        var objects = engine.vpn().objects();
         Map<String, Object> consumer = new HashMap<>(Map.of(
                 "enabled",
                 true,
@@ -84,8 +88,9 @@ abstract class PushStage {
     }
 
     void change(ObjectName name, Map<String, ?> change) {
-        var objects = broker.fakeVpn("default").objects();
+        var objects = engine.vpn().objects();
         objects.change(name, objects.find(name).orElseThrow().values().with(change), -1);
+        tick();
     }
 
     static Message text(String body) {
@@ -106,15 +111,30 @@ abstract class PushStage {
     }
 
     static void eventually(BooleanSupplier happens) {
-        await().atMost(Duration.ofSeconds(60))
-                .pollInterval(Duration.ofMillis(10))
-                .until(happens::getAsBoolean);
+        await().until(happens::getAsBoolean);
     }
 
-    /** Returns when delivery points have been looked after so often again. */
-    void letTicksPass(int ticks) {
-        long before = executor.getCompletedTaskCount();
-        eventually(() -> executor.getCompletedTaskCount() >= before + 3L * ticks); // a tick, the points, each point
+    /** Runs the periodic check and waits for the work that it causes. */
+    void tick() {
+        executor.second();
+        executor.awaitIdle();
+    }
+
+    void passSeconds(int seconds) {
+        executor.awaitIdle();
+        engine.advance(Duration.ofSeconds(seconds));
+        tick();
+    }
+
+    /** Lets the retry delay pass whenever no request is in flight, until the condition holds. */
+    void retryUntil(BooleanSupplier condition) {
+        eventually(() -> {
+            executor.awaitIdle();
+            if (figures(CONSUMER).inFlightMsgs() == 0 && !condition.getAsBoolean()) {
+                passSeconds(1);
+            }
+            return condition.getAsBoolean();
+        });
     }
 
     List<String> settled() {

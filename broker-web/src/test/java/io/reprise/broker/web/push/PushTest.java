@@ -3,7 +3,7 @@ package io.reprise.broker.web.push;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.message.BodyKind;
@@ -12,7 +12,6 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.topic.TopicName;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +33,7 @@ class PushTest extends PushStage {
 
         start("127.0.0.1");
 
-        eventually(() -> settled().size() == 20);
+        eventually(() -> figures(BINDING).ackedMsgs() == 20);
         assertThat(settled())
                 .isEqualTo(IntStream.rangeClosed(1, 20)
                         .mapToObj(n -> "accepted " + n)
@@ -73,7 +72,7 @@ class PushTest extends PushStage {
                         request.header("Solace-user-property-colour").getBytes(StandardCharsets.ISO_8859_1),
                         StandardCharsets.UTF_8))
                 .isEqualTo("grün");
-        assertThat(broker.fakeVpn("default").callers())
+        assertThat(engine.callers())
                 .contains(new ClientIdentity("#rdp/shop", ClientIdentity.IN_SERVER, true));
     }
 
@@ -117,6 +116,9 @@ class PushTest extends PushStage {
         hook.hold();
 
         start("127.0.0.1");
+        eventually(() -> hook.requests().size() == 1);
+
+        passSeconds(1);
 
         eventually(() -> queue.events().contains("failed 1"));
         assertThat(figures(CONSUMER).lastFailureReason()).isEqualTo("no answer in time");
@@ -149,33 +151,31 @@ class PushTest extends PushStage {
             boolean begun = settled().get(0).equals("failed 1");
             assertThat(begun ? figures.failedMsgs() : figures.unreachedMsgs()).isPositive();
             assertThat(figures.lastFailureReason()).matches("no (answer|connection): .*");
-            assertThat(rude.connections()).isPositive();
+            eventually(() -> rude.connections() > 0);
         }
     }
 
     @Test
     void whatCanNotBeReachedBurnsNoAttempt() throws IOException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
-        queue.put(text("one"));
-        queue.put(text("two"));
-        configure(port, Map.of("outgoingConnectionCount", 2L));
-        start("127.0.0.1");
-        eventually(() -> figures(CONSUMER).unreachedMsgs() >= 4);
-        assertThat(alarmHolds()).isTrue();
-        assertThat(figures(POINT).up()).isFalse();
-        assertThat(queue.events()).doesNotContain("failed 1", "failed 2");
+        try (ClosedPort closed = new ClosedPort()) {
+            queue.put(text("one"));
+            queue.put(text("two"));
+            configure(closed.port(), Map.of("outgoingConnectionCount", 2L));
+            start("127.0.0.1");
 
-        try (WebHook late = new WebHook(port)) {
-            eventually(() -> queue.events().containsAll(List.of("accepted 1", "accepted 2")));
+            retryUntil(() -> figures(CONSUMER).unreachedMsgs() >= 4);
+            assertThat(alarmHolds()).isTrue();
+            assertThat(figures(POINT).up()).isFalse();
+            assertThat(queue.events()).doesNotContain("failed 1", "failed 2");
 
-            assertThat(late.requests())
-                    .extracting(request -> request.header("Reprise-delivery-count"))
-                    .containsOnly("1");
-            assertThat(figures(CONSUMER).failedMsgs()).isZero();
-            eventually(() -> !alarmHolds() && figures(POINT).up());
+            try (WebHook late = closed.open()) {
+                retryUntil(() -> queue.events().containsAll(List.of("accepted 1", "accepted 2")));
+                assertThat(late.requests())
+                        .extracting(request -> request.header("Reprise-delivery-count"))
+                        .containsOnly("1");
+                assertThat(figures(CONSUMER).failedMsgs()).isZero();
+                eventually(() -> !alarmHolds() && figures(POINT).up());
+            }
         }
     }
 
@@ -187,7 +187,7 @@ class PushTest extends PushStage {
 
         start(allowed);
 
-        eventually(() -> figures(CONSUMER).refusedAttempts() >= 2);
+        retryUntil(() -> figures(CONSUMER).refusedAttempts() >= 2);
         assertThat(hook.requests()).isEmpty();
         assertThat(settled()).isEmpty();
         assertThat(alarmHolds()).isTrue();
@@ -202,15 +202,19 @@ class PushTest extends PushStage {
         configure(hook.port(), Map.of("remoteHost", "rebound.example"));
         start("127.0.0.1,rebound.example", host -> answers.toArray(InetAddress[]::new));
         queue.put(text("one"));
-        eventually(() -> queue.events().contains("accepted 1"));
+        eventually(() -> figures(BINDING).ackedMsgs() == 1);
+        executor.awaitIdle();
         assertThat(hook.requests().get(0).header("Host")).isEqualTo("rebound.example:" + hook.port());
 
-        answers.set(0, InetAddress.getByName("127.0.0.2"));
-        queue.put(text("two"));
+        try (WebHook forbidden = hook.twinAt("127.0.0.2")) {
+            answers.set(0, InetAddress.getByName("127.0.0.2"));
+            queue.put(text("two"));
 
-        eventually(() -> figures(CONSUMER).refusedAttempts() >= 1);
-        assertThat(hook.requests()).as("though a connection is open").hasSize(1);
-        assertThat(settled()).containsExactly("accepted 1");
+            eventually(() -> figures(CONSUMER).refusedAttempts() >= 1);
+            assertThat(hook.requests()).as("though a connection is open").hasSize(1);
+            assertThat(forbidden.requests()).isEmpty();
+            assertThat(settled()).containsExactly("accepted 1");
+        }
     }
 
     static Stream<CommitOutcome> noAcknowledgements() {
@@ -223,13 +227,13 @@ class PushTest extends PushStage {
     @ParameterizedTest
     @MethodSource("noAcknowledgements")
     void whatIsTakenAndNotAcknowledgedIsAFailedAttempt(CommitOutcome outcome) {
-        broker.fakeVpn("default").answerPublishesWith(outcome);
+        engine.failCommits(outcome);
         queue.put(text("an order"));
         configure(hook.port(), Map.of());
         start("127.0.0.1");
         eventually(() -> queue.events().contains("failed 1"));
 
-        broker.fakeVpn("default").answerPublishesWith(new CommitOutcome.Stored(0, 0));
+        engine.restoreCommits();
 
         eventually(() -> queue.events().contains("accepted 1"));
         assertThat(hook.requests().get(1).header("Reprise-delivery-count")).isEqualTo("2");
@@ -250,7 +254,7 @@ class PushTest extends PushStage {
         assertThat(queue.binds()).hasSize(1);
         hook.open();
 
-        eventually(() -> settled().size() == 2);
+        retryUntil(() -> settled().size() == 2);
         assertThat(settled()).containsExactly("accepted 1", "accepted 2");
         assertThat(hook.requests()).extracting(WebHook.Request::path).containsExactly("/in?a=1", "/other");
     }
@@ -270,6 +274,7 @@ class PushTest extends PushStage {
 
         eventually(() -> queue.events().contains("closed"));
         assertThat(queue.events()).containsExactly("accepted 1", "closed");
+        queue.awaitBacklog(Map.of(2L, 0));
         assertThat(hook.requests()).hasSize(1);
         eventually(() -> !figures(POINT).up());
     }
@@ -280,9 +285,8 @@ class PushTest extends PushStage {
         start("127.0.0.1");
         eventually(() -> figures(POINT).up());
 
-        broker.fakeVpn("default").objects().delete(POINT, -1);
-        broker.fakeVpn("default").objects().delete(CONSUMER, -1);
-        broker.fakeVpn("default").objects().delete(BINDING, -1);
+        engine.vpn().objects().delete(POINT, -1);
+        tick();
 
         eventually(() -> queue.events().contains("closed"));
     }
@@ -293,9 +297,14 @@ class PushTest extends PushStage {
         start("127.0.0.1");
         eventually(() -> queue.binds().size() == 1);
 
-        queue.end("egress was switched off");
+        queue.endFlows();
 
-        eventually(() -> queue.binds().size() == 2);
+        // The binding notices without a tick, and does not spin while it waits for one.
+        eventually(() -> !figures(BINDING).up());
+        executor.awaitIdle();
+        assertThat(figures(BINDING).lastFailureReason()).contains("deleted");
+        tick();
+        assertThat(queue.binds()).hasSize(2);
         queue.put(text("an order"));
         eventually(() -> queue.events().contains("accepted 1"));
     }
@@ -308,27 +317,29 @@ class PushTest extends PushStage {
         start("127.0.0.1");
         eventually(() -> hook.requests().size() == 1);
 
-        queue.end("egress was switched off");
-        eventually(() -> !figures(BINDING).up());
-        letTicksPass(2);
+        queue.endFlows();
+        tick();
+        assertThat(figures(BINDING).up()).isFalse();
+        passSeconds(2);
         assertThat(queue.binds()).hasSize(1);
         assertThat(settled()).isEmpty();
         hook.open();
 
-        eventually(() -> queue.binds().size() == 2);
+        retryUntil(() -> queue.binds().size() == 2);
         assertThat(settled()).containsExactly("accepted 1");
     }
 
     @Test
     void whatTheLogCanNotSayIsPresentedIsNotPosted() {
-        queue.refusePresenting(new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, "it is away"));
+        engine.spy().refuse(DeliverySession.class, "present", ErrorCode.DATABASE_UNAVAILABLE);
         queue.put(text("one"));
         configure(hook.port(), Map.of());
         start("127.0.0.1");
         eventually(() -> settled().contains("returned 1"));
         assertThat(hook.requests()).isEmpty();
 
-        queue.refusePresenting(null);
+        engine.spy().restore(DeliverySession.class, "present");
+        tick();
 
         eventually(() -> settled().contains("accepted 1"));
         assertThat(hook.requests().get(0).header("Reprise-delivery-count")).isEqualTo("1");
@@ -344,8 +355,10 @@ class PushTest extends PushStage {
 
         pushing.stop();
 
-        assertThat(queue.events()).contains("failed 1", "closed");
+        assertThat(queue.events()).contains("closed");
+        queue.awaitBacklog(Map.of(1L, 1));
         eventually(() -> threads.stream().noneMatch(Thread::isAlive));
+        executor.awaitIdle();
         assertThat(executor.getQueue())
                 .as("no more ticks")
                 .allMatch(task -> ((java.util.concurrent.Future<?>) task).isCancelled());

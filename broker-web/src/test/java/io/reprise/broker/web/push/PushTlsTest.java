@@ -2,8 +2,12 @@ package io.reprise.broker.web.push;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -17,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PushTlsTest extends PushStage {
     private static final String STORE = "javax.net.ssl.trustStore";
     private static final String PASSWORD = "javax.net.ssl.trustStorePassword";
+    private static final int TLS_HANDSHAKE = 22;
 
     @TempDir
     private static Path folder;
@@ -79,7 +84,7 @@ class PushTlsTest extends PushStage {
 
             start("127.0.0.1", PushTlsTest::resolved);
 
-            eventually(() -> figures(CONSUMER).unreachedMsgs() >= 2);
+            retryUntil(() -> figures(CONSUMER).unreachedMsgs() >= 2);
             assertThat(target.requests()).isEmpty();
             assertThat(settled()).as("uncounted").containsOnly("returned 1");
             assertThat(figures(CONSUMER).failedMsgs()).isZero();
@@ -89,15 +94,27 @@ class PushTlsTest extends PushStage {
     }
 
     @Test
-    void doesNotFallBackToPlainHttp() {
-        queue.put(text("an order"));
-        configure(hook.port(), Map.of("tlsEnabled", true, "maxPostWaitTime", 1L));
+    void doesNotFallBackToPlainHttp() throws IOException {
+        try (ServerSocket plain = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            queue.put(text("an order"));
+            configure(plain.getLocalPort(), Map.of("tlsEnabled", true, "maxPostWaitTime", 1L));
+            start("127.0.0.1");
 
-        start("127.0.0.1");
+            try (Socket refusing = plain.accept()) {
+                assertThat(refusing.getInputStream().read()).isEqualTo(TLS_HANDSHAKE);
+                refusing.getOutputStream().write("HTTP/1.1 400 Bad\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            }
+            eventually(() -> settled().size() == 1);
+            passSeconds(1);
+            try (Socket silent = plain.accept()) {
+                assertThat(silent.getInputStream().read()).isEqualTo(TLS_HANDSHAKE);
+                passSeconds(1);
+                eventually(() -> settled().size() == 2);
+            }
 
-        eventually(() -> figures(CONSUMER).unreachedMsgs() >= 2);
-        assertThat(hook.requests()).isEmpty();
-        assertThat(settled()).containsOnly("returned 1");
+            assertThat(figures(CONSUMER).unreachedMsgs()).isEqualTo(2);
+            assertThat(settled()).containsOnly("returned 1");
+        }
     }
 
     @Test

@@ -51,6 +51,11 @@ final class WebHook implements AutoCloseable {
         });
     }
 
+    /** Starts a second target on the same port of another loopback address. */
+    WebHook twinAt(String address) {
+        return new WebHook(() -> HttpServer.create(new InetSocketAddress(address, port()), 50));
+    }
+
     /** Makes a server. */
     private interface Maker {
         HttpServer make() throws IOException;

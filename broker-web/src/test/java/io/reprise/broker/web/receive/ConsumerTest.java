@@ -1,18 +1,18 @@
 package io.reprise.broker.web.receive;
 
+import static io.reprise.broker.web.Waiting.await;
 import static io.reprise.broker.web.receive.ReceivingClient.CONSUMERS;
 import static io.reprise.broker.web.receive.ReceivingClient.assertProblem;
 import static io.reprise.broker.web.receive.ReceivingClient.messages;
 import static io.reprise.broker.web.receive.ReceivingClient.put;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
-import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.settings.AllowedTargets;
@@ -20,6 +20,7 @@ import io.reprise.broker.web.settings.WebSettings;
 import jakarta.servlet.ServletException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -34,10 +35,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 class ConsumerTest {
     @RegisterExtension
-    final HttpServer server = new HttpServer(new WebSettings(10, 4, 3, 100, 10, AllowedTargets.NONE));
+    final HttpServer server = new HttpServer(new WebSettings(10, 4, 3, 100, 10, AllowedTargets.NONE)).withQueue();
 
     @Test
     void bindsToAQueueWithItsSettingsIfNothingElseIsSaid() {
+        server.engine().createEndpoint(EndpointKind.QUEUE, "a/b");
         Answer made = server.as("client").post("rest/v1/default/QUEUE/a%2Fb/consumers", "");
 
         assertThat(made.status()).as(made.text()).isEqualTo(201);
@@ -45,12 +47,13 @@ class ConsumerTest {
         assertThat(made.json().getString("idleTimeout")).isEqualTo("PT1M");
         assertThat(made.header("Location"))
                 .endsWith("/QUEUE/a%2Fb/consumers/" + made.json().getString("consumerId"));
-        assertThat(server.vpn().consumption().binds())
+        assertThat(server.queue().binds())
                 .containsExactly(new BindRequest(EndpointKind.QUEUE, "a/b", "client@127.0.0.1"));
     }
 
     @Test
     void takesOptionsNamedLikeTheEndpointsAttributes() {
+        server.engine().createEndpoint(EndpointKind.TOPIC_ENDPOINT, "t");
         Answer made = server.as("client").json("POST", "rest/v1/default/TOPIC_ENDPOINT/t/consumers", """
                         {'clientName':'billing','selector':'colour IS NULL','prefetch':'none','maxRedelivery':4,
                          'redeliveryDelayEnabled':true,'redeliveryDelayInitialInterval':100,
@@ -58,7 +61,7 @@ class ConsumerTest {
                         """);
 
         assertThat(made.status()).as(made.text()).isEqualTo(201);
-        assertThat(server.vpn().consumption().binds())
+        assertThat(server.queue().binds())
                 .containsExactly(new BindRequest(
                         EndpointKind.TOPIC_ENDPOINT,
                         "t",
@@ -86,7 +89,7 @@ class ConsumerTest {
 
         assertProblem(answer, 400, "invalid-parameter");
         assertThat(answer.json().getString("detail")).contains(detail);
-        assertThat(server.vpn().consumption().binds()).isEmpty();
+        assertThat(server.queue().binds()).isEmpty();
     }
 
     @ParameterizedTest
@@ -101,7 +104,7 @@ class ConsumerTest {
                 "INVALID_SELECTOR"
             })
     void passesOnWhyItCanNotBind(ErrorCode code) {
-        server.vpn().consumption().refuseBinds(new BrokerException(code, "queue 'q': no"));
+        server.spy().refuse(MessageVpn.class, "bind", code);
 
         Answer answer = server.as("client").json("POST", CONSUMERS, "{}");
 
@@ -157,9 +160,9 @@ class ConsumerTest {
         client.receive("{}");
 
         server.pass(Duration.ofSeconds(60));
-        await().until(() -> server.vpn().consumption().events().contains("failed 1"));
-
-        assertThat(server.vpn().consumption().events()).containsExactly("closed", "failed 1");
+        server.awaitIdle();
+        assertThat(server.queue().events()).containsExactly("closed");
+        server.queue().awaitBacklog(Map.of(1L, 1, 2L, 0));
         assertProblem(client.settle("{'accept':['1']}"), 404, "not-found");
         assertProblem(client.receive("{}"), 404, "not-found");
     }
@@ -192,7 +195,7 @@ class ConsumerTest {
         assertThat(deleted.status()).isEqualTo(204);
         assertProblem(waiting.join(), 404, "not-found");
         assertProblem(client.delete(), 404, "not-found");
-        assertThat(server.vpn().consumption().events()).containsExactly("closed");
+        await().untilAsserted(() -> assertThat(server.queue().events()).containsExactly("closed"));
     }
 
     @Test
@@ -203,7 +206,8 @@ class ConsumerTest {
 
         server.undeploy();
 
-        assertThat(server.vpn().consumption().events()).containsExactly("closed", "failed 1");
+        await().untilAsserted(() -> assertThat(server.queue().events()).containsExactly("closed"));
+        server.queue().awaitBacklog(Map.of(1L, 1));
     }
 
     @Test

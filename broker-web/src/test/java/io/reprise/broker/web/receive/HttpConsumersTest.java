@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
@@ -12,14 +13,21 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.FakeBroker;
-import io.reprise.broker.web.FakeVpn;
+import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.web.TestEngine;
+import io.reprise.broker.web.TestQueue;
+import io.reprise.broker.web.settings.AllowedTargets;
 import io.reprise.broker.web.settings.WebSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Consumers with faults around them: nobody waits for ever, and one's fault is nothing to the others. */
@@ -27,20 +35,23 @@ class HttpConsumersTest {
     private static final ConsumerOptions OPTIONS =
             new ConsumerOptions("", "", Prefetch.INHERIT, RedeliveryOverride.NONE, Duration.ofSeconds(1));
 
-    private final FakeVpn vpn = new FakeBroker().fakeVpn("default");
+    @AutoClose
+    private final TestEngine engine = new TestEngine();
+
+    private final TestQueue queue = new TestQueue(engine, "q");
+    private final MessageVpn vpn = engine.observed().vpn("default");
     private final List<BrokerException> refusals = new ArrayList<>();
     private Instant now = Instant.ofEpochMilli(1_000_000);
     private Executor executor = Runnable::run;
-    private final HttpConsumers consumers =
-            new HttpConsumers(WebSettings.DEFAULTS, task -> executor.execute(task), () -> now);
+    private final HttpConsumers consumers = new HttpConsumers(
+            new WebSettings(10, 10, 10, 1, 10, AllowedTargets.NONE), task -> executor.execute(task), () -> now);
 
     private HttpConsumer open() {
         ConsumerKey key = consumers.newKey("default", EndpointKind.QUEUE, "q", "client");
         return consumers.open(key, OPTIONS, () -> vpn.bind(new BindRequest(EndpointKind.QUEUE, "q", "client")));
     }
 
-    /** A receive whose answer can't be made. */
-    private Receive broken() {
+    private Receive receive(Consumer<List<Held>> onAnswer) {
         return new Receive() {
             @Override
             public int max() {
@@ -54,7 +65,7 @@ class HttpConsumersTest {
 
             @Override
             public void answer(List<Held> messages) {
-                throw new IllegalStateException("no JSON");
+                onAnswer.accept(messages);
             }
 
             @Override
@@ -66,12 +77,38 @@ class HttpConsumersTest {
 
     @Test
     void aReceiveWhoseAnswerCanNotBeMadeIsRefusedAndItsMessageReturnsUncounted() {
-        vpn.consumption().put(Message.to(TopicName.of("t")).text("a").build());
+        queue.put(Message.to(TopicName.of("t")).text("a").build());
 
-        open().receive(broken());
+        open().receive(receive(messages -> {
+            throw new IllegalStateException("no JSON");
+        }));
 
         assertThat(refusals).extracting(BrokerException::code).containsExactly(ErrorCode.INTERNAL_ERROR);
-        assertThat(vpn.consumption().events()).containsExactly("returned 1");
+        assertThat(queue.events()).containsExactly("returned 1");
+    }
+
+    @Test
+    void aReceiveWithoutRoomWaitsWithoutSpinningUntilAMessageReturns() {
+        Deque<Runnable> tasks = new ConcurrentLinkedDeque<>();
+        executor = tasks::add;
+        queue.put(Message.to(TopicName.of("t")).text("a").build());
+        queue.put(Message.to(TopicName.of("t")).text("b").build());
+        HttpConsumer consumer = open();
+        List<Held> answered = new ArrayList<>();
+        consumer.receive(receive(answered::addAll));
+        // An earlier receive takes the only slot after this one was admitted.
+        Held earlier = consumer.held().add(Objects.requireNonNull(consumer.session().receiveNow()));
+
+        tasks.remove().run();
+
+        assertThat(engine.spy().calls(DeliverySession.class, "whenAvailable")).isEmpty();
+        assertThat(tasks).isEmpty();
+        assertThat(answered).isEmpty();
+
+        consumer.notReached(List.of(earlier));
+        tasks.remove().run();
+
+        assertThat(answered).extracting(held -> held.delivery().msgId()).containsExactly(1L);
     }
 
     @Test
@@ -88,7 +125,7 @@ class HttpConsumersTest {
         now = now.plusSeconds(2);
         consumers.tick();
 
-        assertThat(vpn.consumption().events()).as("both ended").containsExactly("closed", "closed");
+        assertThat(queue.events()).as("both ended").containsExactly("closed", "closed");
     }
 
     @Test
@@ -97,11 +134,11 @@ class HttpConsumersTest {
 
         consumers.stop();
 
-        assertThat(vpn.consumption().events()).containsExactly("closed");
+        assertThat(queue.events()).containsExactly("closed");
         assertThatExceptionOfType(BrokerException.class)
                 .isThrownBy(this::open)
                 .matches(refusal -> refusal.code() == ErrorCode.VPN_DOWN);
-        assertThat(vpn.consumption().binds()).hasSize(1);
+        assertThat(queue.binds()).hasSize(1);
     }
 
     /** The stop comes while it is bound: nobody would end it afterwards. */
@@ -116,6 +153,6 @@ class HttpConsumersTest {
                     return bound;
                 }));
 
-        assertThat(vpn.consumption().isAnyOpen()).isFalse();
+        assertThat(engine.vpn().flows(EndpointKind.QUEUE, "q")).isEmpty();
     }
 }

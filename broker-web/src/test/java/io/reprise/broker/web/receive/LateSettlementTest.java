@@ -1,15 +1,16 @@
 package io.reprise.broker.web.receive;
 
+import static io.reprise.broker.web.Waiting.await;
 import static io.reprise.broker.web.receive.ReceivingClient.assertProblem;
 import static io.reprise.broker.web.receive.ReceivingClient.put;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import jakarta.servlet.ServletException;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,10 +22,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(60)
 class LateSettlementTest {
     @RegisterExtension
-    final HttpServer server = new HttpServer();
+    final HttpServer server = new HttpServer().withQueue();
 
     private ReceivingClient client = new ReceivingClient(server, "", "");
-    private CountDownLatch commitsGo = new CountDownLatch(0);
+    private final CountDownLatch commitsGo = new CountDownLatch(1);
     private CompletableFuture<Answer> settling = new CompletableFuture<>();
 
     @BeforeEach
@@ -32,9 +33,12 @@ class LateSettlementTest {
         client = ReceivingClient.of(server, "client", "{}");
         put(server, "a", "b");
         client.receive("{'max':2}");
-        commitsGo = server.vpn().holdCommits();
+        server.spy().intercept(MessageVpn.class, "commit", call -> {
+            commitsGo.await();
+            return call.proceed();
+        });
         settling = CompletableFuture.supplyAsync(() -> client.settle("{'accept':['1']}"));
-        await().until(() -> server.vpn().committing() == 1);
+        await().until(() -> server.spy().calls(MessageVpn.class, "commit").count() == 1);
     }
 
     @Test
@@ -49,15 +53,14 @@ class LateSettlementTest {
     @Test
     void isACallSoThatTheConsumerDoesNotTimeOutBeforeItIsDone() {
         server.pass(Duration.ofMinutes(10));
-        assertThat(server.vpn().consumption().events()).isEmpty();
+        assertThat(server.queue().events()).isEmpty();
         commitsGo.countDown();
         settling.join();
         assertThat(client.unsettled().status()).as("it is still there").isEqualTo(200);
 
         server.pass(Duration.ofMinutes(1));
 
-        await().until(() -> server.vpn().consumption().events().contains("failed 2"));
-        assertThat(server.vpn().consumption().events()).containsExactly("accepted 1", "closed", "failed 2");
+        assertAcceptedAndTheOtherReturned();
     }
 
     @Test
@@ -77,10 +80,11 @@ class LateSettlementTest {
     private void assertAcceptedAndTheOtherReturned() {
         commitsGo.countDown();
         Answer answer = settling.join();
-        await().until(() -> server.vpn().consumption().events().contains("failed 2"));
+        await().until(() -> server.queue().events().contains("closed"));
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.json().getJsonObject("settlements").getString("1")).isEqualTo("accepted");
-        assertThat(server.vpn().consumption().events()).isEqualTo(List.of("accepted 1", "closed", "failed 2"));
+        assertThat(server.queue().events()).containsExactly("accepted 1", "closed");
+        server.queue().awaitBacklog(Map.of(2L, 1));
     }
 }

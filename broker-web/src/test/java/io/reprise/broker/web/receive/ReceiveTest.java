@@ -1,13 +1,14 @@
 package io.reprise.broker.web.receive;
 
+import static io.reprise.broker.web.Waiting.await;
 import static io.reprise.broker.web.receive.ReceivingClient.assertProblem;
 import static io.reprise.broker.web.receive.ReceivingClient.messages;
 import static io.reprise.broker.web.receive.ReceivingClient.only;
 import static io.reprise.broker.web.receive.ReceivingClient.put;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.DeliveryMode;
@@ -46,7 +47,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(60)
 class ReceiveTest {
     @RegisterExtension
-    final HttpServer server = new HttpServer(new WebSettings(10, 10, 10, 4, 1, AllowedTargets.NONE));
+    final HttpServer server = new HttpServer(new WebSettings(10, 10, 10, 4, 1, AllowedTargets.NONE)).withQueue();
 
     @Test
     void givesWhatIsThereInOrderUpToItsMaximum() {
@@ -104,7 +105,7 @@ class ReceiveTest {
         CompletableFuture<Answer> first = client.waitFor("{}");
         CompletableFuture<Answer> second = client.receiveBeside("{}");
         Answer overtaken = first.join();
-        await().until(() -> server.vpn().consumption().waiting() == 1);
+        await().until(() -> server.queue().waiting() == 1);
 
         put(server, "a");
 
@@ -129,19 +130,19 @@ class ReceiveTest {
                 .text("Grüße");
         message.property("flag", true).property("small", (byte) 1).property("big", 5_000_000_000L);
         message.property("real", 1.5f).property("text", "x").property("nan", Double.NaN);
-        server.vpn().consumption().put(message.build());
+        server.queue().put(message.build());
 
         JsonObject json = only(client().receive("{}"));
 
-        assertThat(json).isEqualTo(parsed("""
-                {"token":"1","msgId":1,"replicationGroupMsgId":"rmid1:00000-00000000001-00000000-00000001",
-                 "deliveryCount":1,"redelivered":false,"spooledTimeMillis":5000,"destination":"/TOPIC/a/b",
+        assertThat(json).isEqualTo(parsed(server.engine().withIds("""
+                {"token":"1","msgId":1,"replicationGroupMsgId":"RMID(1)","expirationTimeMillis":1700000060123,
+                 "deliveryCount":1,"redelivered":false,"spooledTimeMillis":1700000000123,"destination":"/TOPIC/a/b",
                  "deliveryMode":"Non-Persistent","priority":7,"dmqEligible":false,"retained":false,"timestampMillis":17,
                  "timeToLiveMillis":60000,"messageId":"ID:1","correlationId":"c-1","replyTo":"/QUEUE/answers",
                  "type":"order","contentType":"text/plain","publisherId":"p","publisherSequence":8,
                  "properties":{"flag":true,"small":1,"big":5000000000,"real":1.5,"text":"x","nan":"NaN"},
                  "bodyKind":"text","body":"Grüße"}
-                """));
+                """)));
     }
 
     @Test
@@ -167,8 +168,7 @@ class ReceiveTest {
 
     private JsonObject body(BodyKind kind, byte[] bytes) {
         ReceivingClient client = client();
-        server.vpn()
-                .consumption()
+        server.queue()
                 .put(Message.to(TopicName.of("t")).body(kind, bytes).build());
         JsonObject json = only(client.receive("{}"));
         client.settle("{'accept':['1']}");
@@ -190,7 +190,7 @@ class ReceiveTest {
         event.property("cloudEvents_source", "/s")
                 .property("cloudEvents_type", "t")
                 .property("mine", 1);
-        server.vpn().consumption().put(event.build());
+        server.queue().put(event.build());
 
         JsonObject json = only(client().receive("{}"));
 
@@ -237,7 +237,7 @@ class ReceiveTest {
         ReceivingClient client = client();
         CompletableFuture<Answer> waiting = client.waitFor("{}");
 
-        server.vpn().consumption().end("queue 'q' was deleted");
+        server.vpn().deleteEndpoint(EndpointKind.QUEUE, "q");
 
         assertProblem(waiting.join(), 410, "consumer-ended");
         assertThat(waiting.join().json().getString("detail")).contains("queue 'q' was deleted");
@@ -248,7 +248,7 @@ class ReceiveTest {
     void passesOnWhyTheMessagesCanNotBeRead() {
         ReceivingClient client = client();
         put(server, "a");
-        server.vpn().consumption().failReads(new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, "it is away"));
+        server.spy().refuse(DeliverySession.class, "receiveNow", ErrorCode.DATABASE_UNAVAILABLE);
 
         Answer answer = client.receive("{}");
 
@@ -271,13 +271,13 @@ class ReceiveTest {
     void aMessageThatCouldNotBeWrittenReturnsUncounted() throws IOException {
         ReceivingClient client = client();
         try (Socket socket = receiveRaw(client)) {
-            await().until(() -> server.vpn().consumption().waiting() == 1);
+            await().until(() -> server.queue().waiting() == 1);
             socket.setSoLinger(true, 0); // closes with a reset, as a machine does that has lost the connection
         }
 
         put(server, "a");
 
-        await().until(() -> server.vpn().consumption().events().contains("returned 1"));
+        await().until(() -> server.queue().events().contains("returned 1"));
         assertThat(messages(client.unsettled())).isEmpty();
         assertThat(only(client.receive("{}")).getInt("deliveryCount")).isEqualTo(1);
     }
@@ -288,10 +288,9 @@ class ReceiveTest {
         List<Socket> silent = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             put(server, "x".repeat(20_000_000));
-            ReceivingClient client = client();
-            silent.add(receiveRaw(client));
-            await().until(() ->
-                    !client.unsettled().json().getJsonArray("messages").isEmpty());
+            Socket socket = receiveRaw(client());
+            silent.add(socket);
+            assertThat(socket.getInputStream().read()).as("the answer has begun").isEqualTo('H');
         }
         put(server, "a");
 
@@ -299,11 +298,7 @@ class ReceiveTest {
         for (Socket socket : silent) {
             socket.close();
         }
-        await("what was not read to return")
-                .until(() -> server.vpn()
-                        .consumption()
-                        .events()
-                        .containsAll(List.of("returned 1", "returned 2", "returned 3")));
+        await().until(() -> server.queue().events().containsAll(List.of("returned 1", "returned 2", "returned 3")));
     }
 
     /** Asks for one message and reads nothing. */

@@ -1,7 +1,7 @@
 package io.reprise.broker.web.receive;
 
+import static io.reprise.broker.web.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
@@ -25,8 +25,7 @@ record ReceivingClient(HttpServer server, String user, String path) {
 
     static void put(HttpServer server, String... texts) {
         for (String text : texts) {
-            server.vpn()
-                    .consumption()
+            server.queue()
                     .put(Message.to(TopicName.of("t")).text(text).build());
         }
     }
@@ -38,7 +37,7 @@ record ReceivingClient(HttpServer server, String user, String path) {
     /** A receive that waits; returns when it does. One that is not answered at all fails. */
     CompletableFuture<Answer> waitFor(String order) {
         CompletableFuture<Answer> answer = receiveBeside(order);
-        await().until(() -> server.vpn().consumption().waiting() == 1);
+        await().until(() -> server.queue().waiting() == 1);
         return answer;
     }
 

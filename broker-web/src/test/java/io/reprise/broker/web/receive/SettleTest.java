@@ -6,11 +6,15 @@ import static io.reprise.broker.web.receive.ReceivingClient.only;
 import static io.reprise.broker.web.receive.ReceivingClient.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 class SettleTest {
     @RegisterExtension
-    final HttpServer server = new HttpServer();
+    final HttpServer server = new HttpServer().withQueue();
 
     private ReceivingClient client = new ReceivingClient(server, "", "");
 
@@ -46,13 +50,13 @@ class SettleTest {
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.json().getJsonObject("settlements").toString())
                 .isEqualTo("{\"1\":\"accepted\",\"2\":\"released\",\"4\":\"failed\",\"3\":\"rejected\"}");
-        assertThat(server.vpn().consumption().events())
-                .containsExactly("accepted 1", "returned 2", "failed 4", "died 3");
+        assertThat(server.queue().events())
+                .containsExactly("accepted 1", "returned 2", "failed 4", "rejected 3");
     }
 
     @Test
     void whatIsRejectedAndHasNowhereToGoHasFailed() {
-        server.vpn().consumption().keepWhatDies();
+        server.engine().changeEndpoint(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE", Map.of("ingressEnabled", false));
 
         assertThat(outcome(client.settle("{'reject':['1']}"), "1")).isEqualTo("failed");
     }
@@ -60,16 +64,16 @@ class SettleTest {
     @ParameterizedTest
     @ValueSource(strings = {"fail", "reject"})
     void anAttemptThatCouldNotBeCountedIsReleased(String how) {
-        server.vpn().consumption().refuseSettling(new CommitOutcome.Rejected(ErrorCode.VPN_DOWN, "stopping"));
+        refuseSettling(new CommitOutcome.Rejected(ErrorCode.VPN_DOWN, "stopping"));
 
         assertThat(outcome(client.settle("{'" + how + "':['1']}"), "1")).isEqualTo("released");
     }
 
     @Test
     void doesNotWaitForEachOfManyThatCanNotBeCounted() {
-        server.vpn().consumption().refuseSettling(new CommitOutcome.Rejected(ErrorCode.VPN_DOWN, "stopping"));
+        refuseSettling(new CommitOutcome.Rejected(ErrorCode.VPN_DOWN, "stopping"));
         Answer answer = client.settle("{'fail':['1','2'],'reject':['3']}");
-        server.vpn().consumption().refuseSettling(null);
+        server.spy().restore(MessageVpn.class, "fail", "reject");
         Answer again = client.settle("{'fail':['1','2','3']}");
 
         assertProblem(answer, 504, "outcome-unknown");
@@ -79,7 +83,7 @@ class SettleTest {
 
     @Test
     void tellsThatItIsNotKnownWhetherAnAttemptWasCounted() {
-        server.vpn().consumption().refuseSettling(new CommitOutcome.Unknown("lost the database"));
+        refuseSettling(new CommitOutcome.Unknown("lost the database"));
 
         Answer answer = client.settle("{'fail':['1']}");
 
@@ -111,7 +115,7 @@ class SettleTest {
 
         assertThat(outcome(again, "1")).isEqualTo("accepted");
         assertThat(outcome(later, "1")).isEqualTo("gone");
-        assertThat(server.vpn().consumption().events()).containsExactly("accepted 1");
+        assertThat(server.queue().events()).containsExactly("accepted 1");
     }
 
     @Test
@@ -120,7 +124,7 @@ class SettleTest {
 
         assertThat(outcome(other.settle("{'accept':['1']}"), "1")).isEqualTo("gone");
         assertThat(outcome(client.settle("{'accept':['99']}"), "99")).isEqualTo("gone");
-        assertThat(server.vpn().consumption().events()).isEmpty();
+        assertThat(server.queue().events()).isEmpty();
     }
 
     @Test
@@ -142,25 +146,25 @@ class SettleTest {
                     .toList();
             assertThat(outcomes).hasSize(1).isSubsetOf("accepted", "rejected");
         }
-        assertThat(server.vpn().consumption().events()).hasSize(3);
+        assertThat(server.queue().events()).hasSize(3);
     }
 
     @Test
     void doesNothingAtAllIfTheAcknowledgementIsRefused() {
-        server.vpn().answerPublishesWith(new CommitOutcome.Rejected(ErrorCode.BACK_PRESSURE, "busy"));
+        server.engine().failCommits(new CommitOutcome.Rejected(ErrorCode.BACK_PRESSURE, "busy"));
         Answer refused = client.settle("{'accept':['1'],'release':['2'],'reject':['3']}");
-        server.vpn().answerPublishesWith(new CommitOutcome.Stored(0, 0));
+        server.engine().restoreCommits();
         Answer again = client.settle("{'accept':['1'],'release':['2'],'reject':['3']}");
 
         assertProblem(refused, 503, "back-pressure");
         assertThat(refused.header("Retry-After")).isEqualTo("1");
         assertThat(again.status()).isEqualTo(200);
-        assertThat(server.vpn().consumption().events()).containsExactly("accepted 1", "returned 2", "died 3");
+        assertThat(server.queue().events()).containsExactly("accepted 1", "returned 2", "rejected 3");
     }
 
     @Test
     void tellsThatItIsNotKnownWhetherTheAcknowledgementWasStored() {
-        server.vpn().answerPublishesWith(new CommitOutcome.Unknown("lost the database"));
+        server.engine().failCommits(new CommitOutcome.Unknown("lost the database"));
         Answer unknown = client.settle("{'accept':['1'],'reject':['3']}");
         Answer again = client.settle("{'accept':['1'],'reject':['3']}");
 
@@ -171,7 +175,7 @@ class SettleTest {
 
     @Test
     void settlesWhatItHasAfterTheBrokerEndedIt() {
-        server.vpn().consumption().end("queue 'q' was deleted");
+        server.vpn().deleteEndpoint(EndpointKind.QUEUE, "q");
 
         assertThat(outcome(client.settle("{'accept':['2']}"), "2")).isEqualTo("accepted");
     }
@@ -190,7 +194,7 @@ class SettleTest {
 
         assertProblem(answer, 400, code);
         assertThat(answer.json().getString("detail")).contains(detail);
-        assertThat(server.vpn().consumption().events()).isEmpty();
+        assertThat(server.queue().events()).isEmpty();
     }
 
     @Test
@@ -198,6 +202,11 @@ class SettleTest {
         client.settle("{'fail':['1','2','3']}");
 
         assertThat(only(client.receive("{}")).getString("token")).isEqualTo("4");
+    }
+
+    private void refuseSettling(CommitOutcome outcome) {
+        server.spy().intercept(MessageVpn.class, "fail", call -> PendingOutcome.of(outcome));
+        server.spy().intercept(MessageVpn.class, "reject", call -> PendingOutcome.of(outcome));
     }
 
     private static String outcome(Answer answer, String token) {

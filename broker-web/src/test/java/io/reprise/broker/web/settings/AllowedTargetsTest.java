@@ -42,6 +42,19 @@ class AllowedTargetsTest {
                 .isEqualTo(allowed);
     }
 
+    /** Only address literals are compared here; nothing is resolved or contacted. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "127.9.9.9", "::1", "0:0:0:0:0:0:0:1", "::ffff:7f00:1", "0.0.0.0", "0", "::",
+                "169.254.1.1", "::ffff:169.254.1.1", "fe80::1", "224.0.0.1"
+            })
+    void neitherANameNorAnOpenRangeAllowsALocalAddress(String literal) throws UnknownHostException {
+        AllowedTargets targets = AllowedTargets.parse("0.0.0.0/0,[::/0],a.example");
+
+        assertThat(targets.allows("a.example", InetAddress.getByName(literal), 80)).isFalse();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"http://a", "a b", "a:0", "a:70000", "a:9-8", "10.0.0.0/33", "[::1", "10.0.0.256", "a:x"})
     void refusesAListThatIsNone(String list) {

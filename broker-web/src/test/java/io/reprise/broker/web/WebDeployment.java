@@ -1,0 +1,208 @@
+package io.reprise.broker.web;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.web.application.RepriseApplication;
+import io.reprise.broker.web.error.ErrorPageServlet;
+import io.reprise.broker.web.live.LiveStreams;
+import io.reprise.broker.web.receive.Receiving;
+import io.reprise.broker.web.settings.WebSettings;
+import io.undertow.Handlers;
+import io.undertow.Undertow;
+import io.undertow.UndertowOptions;
+import io.undertow.connector.ByteBufferPool;
+import io.undertow.server.DefaultByteBufferPool;
+import io.undertow.server.HttpHandler;
+import io.undertow.server.handlers.PathHandler;
+import io.undertow.server.handlers.builder.PredicatedHandlersParser;
+import io.undertow.servlet.Servlets;
+import io.undertow.servlet.api.DeploymentInfo;
+import io.undertow.servlet.api.DeploymentManager;
+import io.undertow.servlet.api.ErrorPage;
+import io.undertow.servlet.api.ListenerInfo;
+import io.undertow.servlet.api.LoginConfig;
+import io.undertow.servlet.api.SecurityConstraint;
+import io.undertow.servlet.api.SecurityInfo.EmptyRoleSemantic;
+import io.undertow.servlet.api.WebResourceCollection;
+import io.undertow.servlet.util.ImmediateInstanceFactory;
+import io.undertow.websockets.jsr.WebSocketDeploymentInfo;
+import jakarta.servlet.ServletContextEvent;
+import jakarta.servlet.ServletContextListener;
+import jakarta.servlet.ServletException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Set;
+import org.jboss.resteasy.core.ResteasyDeploymentImpl;
+import org.jboss.resteasy.plugins.server.undertow.UndertowJaxrsServer;
+import org.jboss.resteasy.spi.ResteasyDeployment;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The application on WildFly's HTTP stack, RESTEasy on Undertow, with the constraints of {@code web.xml} and one user per role. It listens
+ * on a free port.
+ */
+final class WebDeployment implements AutoCloseable {
+    private static final ByteBufferPool BUFFERS = new DefaultByteBufferPool(true, 16_384);
+    private static final int SHUTDOWN_MILLIS = 200;
+
+    private final WebSettings settings;
+    private final RepriseApplication application = new RepriseApplication(this::broker, this::now);
+    private final TickedExecutor executor = new TickedExecutor();
+    private final Undertow server;
+    private @Nullable DeploymentManager deployment;
+    private volatile @Nullable TestEngine engine;
+
+    WebDeployment(WebSettings settings) throws ServletException {
+        this.settings = settings;
+        PathHandler paths = Handlers.path();
+        server = Undertow.builder()
+                .addHttpListener(0, "localhost")
+                // A task that is draining a refused body is not woken when its connection closes.
+                .setServerOption(UndertowOptions.SHUTDOWN_TIMEOUT, SHUTDOWN_MILLIS)
+                .setByteBufferPool(BUFFERS)
+                .setHandler(paths)
+                .build();
+        server.start();
+        deployment = Servlets.newContainer().addDeployment(application(executor));
+        deployment.deploy();
+        paths.addPrefixPath("/reprise", deployment.start());
+    }
+
+    /** Sets the engine behind the application; null for none. */
+    void serve(@Nullable TestEngine next) {
+        engine = next;
+    }
+
+    URI root() {
+        InetSocketAddress address =
+                (InetSocketAddress) server.getListenerInfo().get(0).getAddress();
+        return URI.create("http://localhost:" + address.getPort() + "/reprise/");
+    }
+
+    TickedExecutor executor() {
+        return executor;
+    }
+
+    Set<Object> singletons() {
+        return application.getSingletons();
+    }
+
+    synchronized boolean isDeployedWith(WebSettings wanted) {
+        return deployment != null && settings.equals(wanted);
+    }
+
+    synchronized void undeploy() throws ServletException {
+        if (deployment != null) {
+            deployment.stop();
+            deployment.undeploy();
+            deployment = null;
+        }
+    }
+
+    @Override
+    public void close() throws ServletException {
+        undeploy();
+        server.stop();
+        executor.shutdownNow();
+    }
+
+    private Instant now() {
+        TestEngine current = engine;
+        return current == null ? HttpServer.NOW : current.now();
+    }
+
+    private Broker broker() {
+        TestEngine current = engine;
+        if (current == null) {
+            throw new BrokerException(ErrorCode.VPN_DOWN, "the broker is not running in this server");
+        }
+        return current.observed();
+    }
+
+    /** With what {@link LiveStreams} has injected in the server. */
+    private ListenerInfo liveStreams(TickedExecutor streams) {
+        LiveStreams live = new LiveStreams();
+        ServletContextListener listener = new ServletContextListener() {
+            @Override
+            public void contextInitialized(ServletContextEvent event) {
+                live.start(
+                        event.getServletContext(),
+                        WebDeployment.this::broker,
+                        WebDeployment.this::now,
+                        settings,
+                        streams,
+                        streams);
+            }
+
+            @Override
+            public void contextDestroyed(ServletContextEvent event) {
+                live.contextDestroyed(event);
+            }
+        };
+        return new ListenerInfo(listener.getClass(), new ImmediateInstanceFactory<>(listener));
+    }
+
+    /** With what {@link Receiving} has injected in the server. */
+    private ListenerInfo receiving(TickedExecutor threads) {
+        Receiving receiving = new Receiving();
+        ServletContextListener listener = new ServletContextListener() {
+            @Override
+            public void contextInitialized(ServletContextEvent event) {
+                receiving.start(event.getServletContext(), WebDeployment.this::now, settings, threads, threads);
+            }
+
+            @Override
+            public void contextDestroyed(ServletContextEvent event) {
+                receiving.contextDestroyed(event);
+            }
+        };
+        return new ListenerInfo(listener.getClass(), new ImmediateInstanceFactory<>(listener));
+    }
+
+    private DeploymentInfo application(TickedExecutor streams) {
+        ResteasyDeployment resteasy = new ResteasyDeploymentImpl();
+        resteasy.setApplication(application);
+        resteasy.setSecurityEnabled(true);
+        return new UndertowJaxrsServer()
+                .undertowDeployment(resteasy, "/")
+                .setContextPath("/reprise")
+                .setDeploymentName("broker-web.war")
+                .setClassLoader(getClass().getClassLoader())
+                .addServlet(
+                        Servlets.servlet("error-page", ErrorPageServlet.class).addMapping("/error-page"))
+                .addOuterHandlerChainWrapper(WebDeployment::handlersOfTheServer)
+                .addListener(liveStreams(streams))
+                .addListener(receiving(streams))
+                .addServletContextAttribute(
+                        WebSocketDeploymentInfo.ATTRIBUTE_NAME,
+                        new WebSocketDeploymentInfo().setBuffers(BUFFERS).setWorker(server::getWorker))
+                .addErrorPage(new ErrorPage("/error-page"))
+                .setIdentityManager(new RoleUsers())
+                .setLoginConfig(new LoginConfig("BASIC", "Reprise"))
+                .addFirstAuthenticationMechanism(RoleTokens.NAME, new RoleTokens())
+                .addSecurityConstraint(constraint("/*", EmptyRoleSemantic.AUTHENTICATE))
+                .addSecurityConstraint(constraint("/health/live", EmptyRoleSemantic.PERMIT));
+    }
+
+    /** What {@code undertow-handlers.conf} has the server do. */
+    private static HttpHandler handlersOfTheServer(HttpHandler next) {
+        try (InputStream conf = Files.newInputStream(Path.of("src/main/webapp/WEB-INF/undertow-handlers.conf"))) {
+            return Handlers.predicates(PredicatedHandlersParser.parse(conf, WebDeployment.class.getClassLoader()), next);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    private static SecurityConstraint constraint(String path, EmptyRoleSemantic semantic) {
+        return new SecurityConstraint()
+                .addWebResourceCollection(new WebResourceCollection().addUrlPattern(path))
+                .setEmptyRoleSemantic(semantic);
+    }
+}
