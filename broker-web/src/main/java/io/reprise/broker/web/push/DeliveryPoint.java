@@ -218,10 +218,12 @@ final class DeliveryPoint {
     private void answered(Post post, PostOutcome how) {
         if (how instanceof PostOutcome.Unreached unreached) {
             post.target().unreachable(unreached.reason());
-            post.end();
-            post.figures().forEach(PushFigures::unreached);
-            posts.remove(post);
-            post.binding().session().giveBack(post.delivery());
+            returnUncounted(post);
+            return;
+        }
+        if (how instanceof PostOutcome.Throttled throttled) {
+            post.target().throttled(throttled);
+            returnUncounted(post);
             return;
         }
         post.target().reached();
@@ -230,6 +232,13 @@ final class DeliveryPoint {
         } else {
             acknowledge(post);
         }
+    }
+
+    private void returnUncounted(Post post) {
+        post.end();
+        post.figures().forEach(PushFigures::unreached);
+        posts.remove(post);
+        post.binding().session().giveBack(post.delivery());
     }
 
     /** The line after which the message is done: what its target has, and this does not reach, is posted again. */

@@ -2,6 +2,7 @@ package io.reprise.broker.web.push;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
@@ -16,6 +17,7 @@ import org.apache.hc.client5.http.impl.async.HttpAsyncClientBuilder;
 import org.apache.hc.client5.http.impl.nio.PoolingAsyncClientConnectionManagerBuilder;
 import org.apache.hc.client5.http.protocol.HttpClientContext;
 import org.apache.hc.core5.concurrent.FutureCallback;
+import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.HttpRequest;
@@ -70,6 +72,8 @@ final class HttpPoster implements AutoCloseable {
                 .setHttp1Config(LIMITS)
                 .setCharCodingConfig(CharCodingConfig.custom()
                         .setCharset(StandardCharsets.UTF_8)
+                        // A response header may hold any byte above 127 [RFC 9110 §5.5].
+                        .setMalformedInputAction(CodingErrorAction.REPLACE)
                         .build())
                 .setRoutePlanner((host, context) ->
                         new HttpRoute(host, null, host.getSchemeName().equals("https")))
@@ -162,8 +166,12 @@ final class HttpPoster implements AutoCloseable {
         @Override
         public void completed(Message<HttpResponse, Void> answer) {
             int status = answer.getHead().getCode();
+            Header retryAfter = answer.getHead().getFirstHeader("Retry-After");
             if (status >= 200 && status < 300) {
                 ended.accept(new PostOutcome.Taken());
+            } else if (status == 429 || (status == 503 && retryAfter != null)) {
+                ended.accept(new PostOutcome.Throttled(
+                        "answered " + status, new RetryAfter(retryAfter == null ? "" : retryAfter.getValue())));
             } else {
                 boolean redirect = status >= 300 && status < 400;
                 ended.accept(new PostOutcome.Failed(

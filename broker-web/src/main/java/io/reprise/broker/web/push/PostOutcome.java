@@ -8,6 +8,9 @@ sealed interface PostOutcome {
     /** The request was sent, or begun to be, and not answered with 2xx: a failed attempt. */
     record Failed(String reason) implements PostOutcome {}
 
+    /** The target asked for a pause, with 429, or with 503 and {@code Retry-After}. The attempt is not counted. */
+    record Throttled(String reason, RetryAfter retryAfter) implements PostOutcome {}
+
     /** There was no connection on which to send it: the target has not seen a byte of it. */
     record Unreached(String reason) implements PostOutcome {}
 }

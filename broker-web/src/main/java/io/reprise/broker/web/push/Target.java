@@ -125,6 +125,9 @@ final class Target {
 
     /** It answered, or at least took a request. */
     void reached() {
+        if (services.clock().millis() < leftAloneUntilMillis) {
+            return; // the request was sent before the back-off began
+        }
         if (down) {
             LOG.log(
                     System.Logger.Level.INFO,
@@ -140,6 +143,20 @@ final class Target {
 
     /** It can't be reached: nothing for {@code retryDelay}, another of its addresses then. */
     void unreachable(String reason) {
+        turns++;
+        backOff(reason, retryDelay());
+    }
+
+    /** Pauses for as long as the target asked, or for {@code retryDelay} if it did not say. */
+    void throttled(PostOutcome.Throttled answer) {
+        backOff(answer.reason(), answer.retryAfter().delay(services.clock().instant()).orElse(retryDelay()));
+    }
+
+    private Duration retryDelay() {
+        return Duration.ofSeconds(settings.get(RestConsumerAttributes.RETRY_DELAY));
+    }
+
+    private void backOff(String reason, Duration delay) {
         if (down && !reason.equals(lastReason)) { // the first reason is the alarm's line
             LOG.log(
                     System.Logger.Level.WARNING,
@@ -148,11 +165,8 @@ final class Target {
                     vpn,
                     reason);
         }
-        turns++;
         down = true;
-        leftAloneUntilMillis = services.clock().millis()
-                + Duration.ofSeconds(settings.get(RestConsumerAttributes.RETRY_DELAY))
-                        .toMillis();
+        leftAloneUntilMillis = Math.max(leftAloneUntilMillis, services.clock().millis() + delay.toMillis());
         services.alarms()
                 .raise(
                         AlarmCode.REST_CONSUMER_DOWN,

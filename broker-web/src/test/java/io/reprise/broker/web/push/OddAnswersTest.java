@@ -1,6 +1,6 @@
 package io.reprise.broker.web.push;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Targets that answer what no target should, and what becomes of the message: never lost, never presented uncounted (spec 5.2). */
@@ -22,7 +23,7 @@ class OddAnswersTest extends PushStage {
     private static final long FAR_TOO_MUCH_BYTES = 200_000_000;
 
     private static boolean say(OutputStream out, String text, boolean keep) throws IOException {
-        out.write(text.getBytes(US_ASCII));
+        out.write(text.getBytes(ISO_8859_1));
         return keep;
     }
 
@@ -53,8 +54,7 @@ class OddAnswersTest extends PushStage {
     @ValueSource(
             strings = {
                 "HTTP/1.1 999 What\r\nContent-Length: 0\r\n\r\n",
-                "HTTP/1.1 429 Slow down\r\nRetry-After: 0\r\nContent-Length: 0\r\n\r\n",
-                "HTTP/1.1 503 Busy\r\nRetry-After: 0\r\nContent-Length: 0\r\n\r\n",
+                "HTTP/1.1 500 Busy\r\nRetry-After: 0\r\nContent-Length: 0\r\n\r\n",
                 "HTTP/1.1 401 Who\r\nWWW-Authenticate: Basic realm=\"x\"\r\nContent-Length: 0\r\n\r\n",
                 "HTTP/1.1 407 Who\r\nProxy-Authenticate: Basic realm=\"x\"\r\nContent-Length: 0\r\n\r\n",
                 "HTTP/1.1 304 No\r\n\r\n",
@@ -82,6 +82,8 @@ class OddAnswersTest extends PushStage {
             strings = {
                 "HTTP/1.1 200 OK\r\n\r\nup to the end of the connection",
                 "HTTP/1.0 200 OK\r\n\r\n",
+                "HTTP/1.1 200 OK\r\nServer: Bär café\r\nContent-Length: 0\r\n\r\n",
+                "HTTP/1.1 201 Créé\r\nContent-Length: 0\r\n\r\n",
                 "HTTP/1.1 200", // its status is whole
                 "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 204 No Content\r\n\r\n",
                 "HTTP/1.1 202 Accepted\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nok\r\n0\r\n\r\n",
@@ -210,6 +212,40 @@ class OddAnswersTest extends PushStage {
                 assertThat(settled().get(0)).isEqualTo("failed 1");
                 pushing.stop();
             }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            429 | X-No-Retry-After: 9                        | 5
+            429 | Retry-After: soon                          | 5
+            429 | Retry-After:                               | 5
+            429 | Retry-After: 0                             | 1
+            429 | Retry-After: 2                             | 2
+            429 | Retry-After: 999999999999                  | 3600
+            503 | Retry-After: 120                           | 120
+            503 | Retry-After: Tue, 14 Nov 2023 22:14:00 GMT | 40
+            503 | Retry-After: Mon, 13 Nov 2023 22:14:00 GMT | 1
+            """)
+    void aThrottlingTargetIsPausedAndCostsNoAttempt(int status, String header, int seconds) throws IOException {
+        String answer = "HTTP/1.1 " + status + " Wait\r\n" + header + "\r\nContent-Length: 0\r\n\r\n";
+        try (RawTarget target = new RawTarget(firstly(answer, true))) {
+            queue.change(Map.of("maxRedelivery", 1));
+            queue.put(text("one"));
+            queue.put(text("two"));
+            configure(target.port(), Map.of("retryDelay", 5L));
+            start("127.0.0.1");
+            eventually(() -> !settled().isEmpty());
+
+            passSeconds(seconds - 1);
+            assertThat(figures(CONSUMER).inFlightMsgs()).isZero();
+            assertThat(settled()).containsExactly("returned 1");
+            assertThat(alarmHolds()).isTrue();
+
+            passSeconds(1);
+            eventually(() -> figures(CONSUMER).ackedMsgs() == 2);
+            assertThat(target.requests()).containsExactly("one 1", "one 1", "two 1");
+            assertThat(alarmHolds()).isFalse();
         }
     }
 }
