@@ -1,5 +1,6 @@
 package io.reprise.broker.web.live;
 
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.web.json.JsonText;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,11 @@ final class EventText {
         event.writeBytes(JsonText.writeObject(frame.data()));
         event.writeBytes(END);
         return event.toByteArray();
+    }
+
+    /** Asks the client to reconnect in a second. No blank line follows: that would dispatch, and could reset the last event id. */
+    static byte[] retry(ErrorCode reason) {
+        return (": " + reason.slug() + "\nretry: 1000\n").getBytes(StandardCharsets.UTF_8);
     }
 
     /** A comment, which shows both sides that the connection lives. */

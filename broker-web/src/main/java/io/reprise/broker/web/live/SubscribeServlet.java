@@ -38,8 +38,24 @@ final class SubscribeServlet extends HttpServlet {
             requireClient(request);
             open(StreamQuery.read(request, source), request, response);
         } catch (BrokerException refusal) {
-            ServletAnswers.problem(response, refusal);
+            if (isReconnect(request) && refusal.code().httpStatus() == HttpServletResponse.SC_SERVICE_UNAVAILABLE) {
+                // Any other status closes an EventSource for good [HTML, server-sent events].
+                setStreamHeaders(response);
+                response.getOutputStream().write(EventText.retry(refusal.code()));
+            } else {
+                ServletAnswers.problem(response, refusal);
+            }
         }
+    }
+
+    private static boolean isReconnect(HttpServletRequest request) {
+        return request.getHeader("Last-Event-ID") != null;
+    }
+
+    private static void setStreamHeaders(HttpServletResponse response) {
+        response.setContentType("text/event-stream;charset=UTF-8");
+        response.setHeader("Cache-Control", "no-store");
+        response.setHeader("X-Accel-Buffering", "no");
     }
 
     /** The default is a GET without a body, which never ends. */
@@ -63,9 +79,7 @@ final class SubscribeServlet extends HttpServlet {
         String client = request.getRemoteUser() + "@" + request.getRemoteAddr();
         stream.subscribe(Callers.vpn(source, query.vpn(), request).live(), query.request(client));
         response.setBufferSize(NO_BUFFER_BYTES);
-        response.setContentType("text/event-stream;charset=UTF-8");
-        response.setHeader("Cache-Control", "no-store");
-        response.setHeader("X-Accel-Buffering", "no");
+        setStreamHeaders(response);
         AsyncContext context = request.startAsync();
         context.setTimeout(0);
         stream.start(context, response.getOutputStream());

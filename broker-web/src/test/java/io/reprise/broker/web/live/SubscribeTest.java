@@ -321,6 +321,20 @@ class SubscribeTest {
         assertThat(server.as("client").post(SUBSCRIBE, "x").status()).isEqualTo(405);
     }
 
+    @Test
+    void asksAReconnectingClientToRetryWhileTheVpnIsUnavailable() {
+        String last = id(1);
+        Answer missing = server.as("client").get(SUBSCRIBE + "&vpn=none", "Last-Event-ID", last);
+        server.broker().close(Duration.ZERO);
+
+        Answer answer = server.as("client").get(SUBSCRIBE, "Last-Event-ID", last);
+
+        assertThat(answer.status()).isEqualTo(200);
+        assertThat(answer.header("Content-Type")).startsWith("text/event-stream");
+        assertThat(answer.text()).isEqualTo(": vpn-down\nretry: 1000\n");
+        assertThat(missing.status()).isEqualTo(404);
+    }
+
     private Subjects.Subscribed subscription() {
         return subjects.subscriptions().get(0);
     }
