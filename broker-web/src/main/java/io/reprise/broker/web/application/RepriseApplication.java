@@ -38,6 +38,7 @@ import io.reprise.broker.web.messaging.PublishResource;
 import io.reprise.broker.web.openapi.OpenApiResource;
 import io.reprise.broker.web.receive.ConsumerResource;
 import io.reprise.broker.web.request.MediaTypeWeights;
+import io.reprise.broker.web.request.RequestTarget;
 import io.reprise.broker.web.request.SingleHeaders;
 import io.reprise.broker.web.security.AuditLog;
 import jakarta.ws.rs.ApplicationPath;
@@ -93,6 +94,7 @@ public final class RepriseApplication extends Application {
                 new OpenApiResource(),
                 new AuditLog(),
                 new MediaTypeWeights(),
+                new RequestTarget(),
                 new SingleHeaders(),
                 new ConditionalHeaders(),
                 new BrokerExceptionMapper(),

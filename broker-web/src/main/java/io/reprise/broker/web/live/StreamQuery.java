@@ -4,6 +4,7 @@ import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.request.RequestTarget;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
@@ -27,6 +28,7 @@ record StreamQuery(String vpn, long origin, List<TopicFilter> filters, StreamSta
 
     /** @throws io.reprise.broker.model.error.BrokerException if it is refused */
     static StreamQuery read(HttpServletRequest request, BrokerSource source) {
+        RequestTarget.requireUtf8(request.getQueryString());
         SubjectQuery query = SubjectQuery.ofSeveral(parameters(request), PARAMETERS);
         List<String> subjects = query.subjects();
         List<TopicFilter> filters = subjects.stream()

@@ -1,0 +1,57 @@
+package io.reprise.broker.web.request;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.container.PreMatching;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps different names in a URL different. Jakarta REST would drop everything after a semicolon as matrix parameters, and would decode
+ * all invalid UTF-8 to one replacement character. Stateless.
+ */
+@PreMatching
+public final class RequestTarget implements ContainerRequestFilter {
+    private static final Pattern ESCAPES = Pattern.compile("(?:%\\p{XDigit}{2})++");
+    private static final HexFormat ESCAPE = HexFormat.of().withPrefix("%");
+
+    /** @throws BrokerException INVALID_PARAMETER */
+    @Override
+    public void filter(ContainerRequestContext request) {
+        URI uri = request.getUriInfo().getRequestUri();
+        String path = uri.getRawPath();
+        String query = uri.getRawQuery();
+        requireUtf8(query);
+        if (path.contains(";")) {
+            request.setRequestUri(URI.create(uri.getScheme() + "://" + uri.getRawAuthority()
+                    + path.replace(";", "%3B") + (query == null ? "" : "?" + query)));
+        }
+    }
+
+    /**
+     * Checks the percent-encoding of a query; the server checks the path itself. The error does not quote the query, which may hold a token.
+     *
+     * @throws BrokerException INVALID_PARAMETER
+     */
+    public static void requireUtf8(@Nullable String raw) {
+        for (Matcher escapes = ESCAPES.matcher(raw == null ? "" : raw); escapes.find(); ) {
+            try {
+                StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(ESCAPE.parseHex(escapes.group())));
+            } catch (CharacterCodingException invalid) {
+                throw BrokerException.refused(
+                        ErrorCode.INVALID_PARAMETER,
+                        "the URL's query",
+                        "invalid UTF-8 at offset " + escapes.start(),
+                        "percent-encoded UTF-8, such as %C3%A4 for ä");
+            }
+        }
+    }
+}
