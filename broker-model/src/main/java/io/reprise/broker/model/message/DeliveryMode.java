@@ -30,4 +30,9 @@ public enum DeliveryMode {
     public DeliveryMode onEndpoint() {
         return this == DIRECT ? NON_PERSISTENT : this;
     }
+
+    /** The mode that an endpoint's consumer sees: promotion makes a direct message non-persistent. */
+    public DeliveryMode promoted() {
+        return this == DIRECT ? NON_PERSISTENT : this;
+    }
 }

@@ -80,7 +80,7 @@ final class MessageRequest {
     }
 
     private void putMessage() {
-        put("Solace-Delivery-Mode", message.deliveryMode().headerName());
+        put("Solace-Delivery-Mode", message.deliveryMode().promoted().headerName());
         put("Solace-Priority", String.valueOf(message.priority()));
         put("Solace-DMQ-Eligible", String.valueOf(message.dmqEligible()));
         put("Solace-Message-ID", message.messageId());

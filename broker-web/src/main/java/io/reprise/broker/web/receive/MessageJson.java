@@ -66,7 +66,7 @@ final class MessageJson {
 
     private static void putHeaders(Map<String, @Nullable Object> json, Message message) {
         json.put("destination", destination(message.topic()));
-        json.put("deliveryMode", message.deliveryMode().headerName());
+        json.put("deliveryMode", message.deliveryMode().promoted().headerName());
         json.put("priority", message.priority());
         json.put("dmqEligible", message.dmqEligible());
         json.put("retained", message.retained());

@@ -7,6 +7,7 @@ import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.message.BodyKind;
+import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.topic.TopicName;
@@ -386,5 +387,15 @@ class PushTest extends PushStage {
         assertThat(request.header("Content-type")).isEqualTo("application/json");
         assertThat(request.headers().keySet()).noneMatch(name -> name.contains("cloudevents") || name.equals("X-evil"));
         assertThat(request.header("Reprise-omitted")).isEqualTo("Solace-User-Property-evil");
+    }
+
+    @Test
+    void aPromotedDirectMessageIsNonPersistent() {
+        broker.vpn("default").live().publish(text("one").withDeliveryMode(DeliveryMode.DIRECT));
+        configure(hook.port(), Map.of());
+        start("127.0.0.1");
+
+        eventually(() -> !hook.requests().isEmpty());
+        assertThat(hook.requests().get(0).header("Solace-delivery-mode")).isEqualTo("Non-Persistent");
     }
 }

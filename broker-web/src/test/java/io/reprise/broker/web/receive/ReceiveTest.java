@@ -301,6 +301,13 @@ class ReceiveTest {
         await().until(() -> server.queue().events().containsAll(List.of("returned 1", "returned 2", "returned 3")));
     }
 
+    @Test
+    void aPromotedDirectMessageIsNonPersistent() {
+        server.as("client").post("rest/v1/default/TOPIC/a", "x", "Solace-Delivery-Mode", "Direct");
+
+        assertThat(only(client().receive("{}")).getString("deliveryMode")).isEqualTo("Non-Persistent");
+    }
+
     /** Asks for one message and reads nothing. */
     private Socket receiveRaw(ReceivingClient client) throws IOException {
         URI root = server.as("client").root();
