@@ -42,7 +42,7 @@ final class MessageRows {
         attributes.put("topic", message.topic());
         attributes.put("size", (long) message.sizeBytes());
         attributes.put("priority", (long) message.priority());
-        attributes.put("spooledTime", seconds(message.spooledTimeMillis()));
+        attributes.put("spooledTime", message.spooledTimeMillis() / 1_000);
         attributes.put("expiryTime", seconds(message.expirationMillis()));
         attributes.put("deliveryCount", (long) message.deliveryCount());
         attributes.put("redelivered", message.deliveryCount() > 0);

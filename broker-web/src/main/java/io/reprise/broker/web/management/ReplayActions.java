@@ -53,7 +53,8 @@ public final class ReplayActions {
         VpnAdministration vpn = source.broker().administration(call.vpn());
         ReplayRights.require(source, caller, call, call.existing(vpn));
         requireLog(vpn, order.logName());
-        return SempAnswers.done(call.semp(), run(call, vpn.replays(), order));
+        ReplayOrder aligned = vpn.replayLogView().map(order::alignedWith).orElse(order);
+        return SempAnswers.done(call.semp(), run(call, vpn.replays(), aligned));
     }
 
     private static Map<String, Object> run(EndpointCall call, Replays replays, ReplayOrder order) {

@@ -19,6 +19,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
@@ -34,6 +35,9 @@ public final class ReplayLogActions {
     private static final String TRIM = "trimLoggedMsgs";
     private static final String OLDER_THAN = "olderThanTime";
     private static final String BEFORE = "beforeMsg";
+
+    /** A future time empties the log. One this far ahead is a mistake, such as a date's digits read as unix seconds. */
+    private static final Duration CENTURY = Duration.ofDays(36_525);
 
     private final BrokerSource source;
     private final InstantSource clock;
@@ -51,6 +55,10 @@ public final class ReplayLogActions {
         BodyFields fields = BodyFields.read(call.semp().uri(), json, Set.of(OLDER_THAN, BEFORE));
         Optional<Instant> olderThan = fields.time(OLDER_THAN, clock);
         Optional<ReplicationGroupMsgId> before = fields.message(BEFORE);
+        olderThan
+                .filter(clock.instant().plus(CENTURY)::isBefore)
+                .ifPresent(time -> fields.problems()
+                        .refuse(OLDER_THAN, time.toString(), "at most 100 years from now; digits are read as unix seconds"));
         fields.refuseBoth(OLDER_THAN, BEFORE);
         if (!fields.has(OLDER_THAN) && !fields.has(BEFORE)) {
             fields.problems()

@@ -1,6 +1,7 @@
 package io.reprise.broker.web.management;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.management.ReplayLogView;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
@@ -39,7 +40,7 @@ record ReplayOrder(ReplayRequest request, boolean dryRun, Optional<String> logNa
         BodyFields fields = BodyFields.read(call.uri(), json, FIELDS);
         Optional<Instant> from = fields.time(FROM_TIME, clock);
         Optional<ReplicationGroupMsgId> after = fields.message(AFTER_MSG);
-        Optional<Instant> toTime = fields.time(TO_TIME, clock);
+        Optional<Instant> toTime = fields.endTime(TO_TIME, clock);
         Optional<ReplicationGroupMsgId> toMsg = fields.message(TO_MSG);
         fields.refuseBoth(FROM_TIME, AFTER_MSG);
         fields.refuseBoth(TO_TIME, TO_MSG);
@@ -49,6 +50,15 @@ record ReplayOrder(ReplayRequest request, boolean dryRun, Optional<String> logNa
         Optional<String> logName = fields.text(LOG_NAME, "the name of the VPN's replay log");
         fields.problems().throwIfAny();
         return new ReplayOrder(request, dryRun, logName);
+    }
+
+    /** Listed times are rounded down to seconds, so the second in which the log was created stands for its creation. */
+    ReplayOrder alignedWith(ReplayLogView log) {
+        if (!request.from().equals(new ReplayStart.FromTime(Instant.ofEpochSecond(log.createdMillis() / 1_000)))) {
+            return this;
+        }
+        ReplayStart created = new ReplayStart.FromTime(Instant.ofEpochMilli(log.createdMillis()));
+        return new ReplayOrder(new ReplayRequest(created, request.to(), request.ratePerSecond()), dryRun, logName);
     }
 
     private static int rate(BodyFields fields) {

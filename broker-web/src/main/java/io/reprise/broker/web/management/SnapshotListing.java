@@ -67,7 +67,7 @@ record SnapshotListing(VpnCall call, MessageVpn vpn, VpnAdministration administr
         attributes.put(EndpointCollection.VPN_NAME, vpn.name());
         attributes.put(SUBJECT, view.subject());
         attributes.put("msgId", view.msgId());
-        attributes.put("spooledTime", MessageRows.seconds(view.takenInMillis()));
+        attributes.put("spooledTime", view.takenInMillis() / 1_000);
         attributes.put("inMemory", view.inMemory());
         String uri = call.link("monitor", SEGMENT, view.subject());
         return new Row(view.subject(), attributes, Map.of("uri", uri));

@@ -59,6 +59,12 @@ public final class BodyFields extends JsonFields {
                 .map(time -> time.at(clock));
     }
 
+    /** An inclusive upper bound. Unix seconds include their whole second, because listed times are rounded down. */
+    public Optional<Instant> endTime(String name, InstantSource clock) {
+        boolean inSeconds = ReplayTime.UNIX_SECONDS.matcher(given(name).orElse("").toString()).matches();
+        return time(name, clock).map(time -> inSeconds ? time.plusMillis(999) : time);
+    }
+
     /** A span of time as {@code PT20S}, bounds included. */
     public Optional<Duration> duration(String name, Duration from, Duration to) {
         return read(

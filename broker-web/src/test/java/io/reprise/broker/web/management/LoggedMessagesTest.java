@@ -274,6 +274,7 @@ class LoggedMessagesTest {
             {}                                  | 228 MISSING_PARAMETER | olderThanTime and beforeMsg are missing
             {"olderThan":5}                     | 11 INVALID_PARAMETER  | olderThan: 5; allowed: the attributes beforeMsg, olderThanTime
             {"olderThanTime":null}              | 11 INVALID_PARAMETER  | olderThanTime
+            {"olderThanTime":"202001010000"}    | 11 INVALID_PARAMETER  | digits are read as unix seconds
             {"beforeMsg":"10"}                  | 11 INVALID_PARAMETER  | beforeMsg
             {"olderThanTime":5,"beforeMsg":"RMID(60)"} | 11 INVALID_PARAMETER | one of the two
             """)

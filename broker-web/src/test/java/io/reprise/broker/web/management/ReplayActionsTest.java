@@ -16,6 +16,7 @@ import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.Call;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestEngine;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -124,7 +125,7 @@ class ReplayActionsTest {
         assertThat(requests())
                 .containsExactly(new ReplayRequest(
                         new ReplayStart.FromTime(Instant.ofEpochSecond(5)),
-                        new ReplayEnd.AtTime(Instant.ofEpochSecond(5)),
+                        new ReplayEnd.AtTime(Instant.ofEpochMilli(5_999)),
                         0));
     }
 
@@ -145,7 +146,7 @@ class ReplayActionsTest {
                 "{'fromTime':null}                          | fromTime: 'null'",
                 "{'fromTime':true}                          | fromTime: 'true'",
                 "{'fromTime':1735689600000}                 | fromTime: '1735689600000'",
-                "{'fromTime':10,'toTime':9}                 | toTime: 1970-01-01T00:00:09Z; allowed: fromTime, 1970-01-01T00:00:10Z",
+                "{'fromTime':10,'toTime':9}                 | toTime: 1970-01-01T00:00:09.999Z; allowed: fromTime, 1970-01-01T00:00:10Z",
                 "{'afterMsg':'42'}                          | afterMsg: '42'; allowed: a message's id, as rmid1:",
                 "{'afterMsg':42}                            | afterMsg: '42'",
                 "{'afterMsg':null}                          | afterMsg: 'null'",
@@ -334,6 +335,22 @@ class ReplayActionsTest {
         assertThat(engine.actions()).extracting(Call::arguments).containsExactly(List.of(id, EndpointKind.QUEUE, "a/b"));
         assertThat(answer.data().getString("replicationGroupMsgId")).isEqualTo(engine.id(24).format());
         assertThat(server.vpn().messages(EndpointKind.QUEUE, "a/b").message(24)).isPresent();
+    }
+
+    @Test
+    void listedTimesSelectTheListedMessages() {
+        engine.advance(Duration.ofMillis(1_500));
+        publish(2, "wanted");
+        List<String> times = server.as("monitor")
+                .get("SEMP/v2/monitor/msgVpns/default/replayLogs/log/msgs?count=100")
+                .column("spooledTime");
+        engine.advance(Duration.ofMillis(377)); // the first millisecond of the next second
+        publish(1, "wanted");
+
+        Answer answer = act("admin", QUEUE + "/startReplay", "{'fromTime':" + times.get(0) + ",'toTime':" + times.get(21) + "}");
+
+        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+        assertThat(answer.data().getInt("loggedMsgCount")).isEqualTo(22);
     }
 
     @ParameterizedTest
