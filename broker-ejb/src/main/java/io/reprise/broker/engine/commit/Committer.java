@@ -319,8 +319,6 @@ final class Committer implements Runnable {
                     state.log().trimmedBytes() - trimmedBytesBefore,
                     head.lastTimeMillis());
             alongside.run();
-            // What shows that something is done comes after what counts it.
-            dispatch.durable(state);
             assert log.isWithinQuota() : "replay log holds " + state.log().sizeBytes() + " B";
             byte[] body = entry.body();
             if (body != null && !head.messages().isEmpty()) {

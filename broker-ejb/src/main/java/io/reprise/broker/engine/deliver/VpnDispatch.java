@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,8 @@ public final class VpnDispatch {
     private final Map<Long, EndpointDispatch> endpoints = new ConcurrentHashMap<>();
     /** What deleted endpoints have counted; guarded by itself. */
     private final DispatchCounters gone = new DispatchCounters();
+    /** Held while an entry is applied. Taken before any {@link DispatchMonitor}, and never held across I/O. */
+    private final Object entryLock = new Object();
     /** Told of endpoints over their quota. */
     private volatile LongConsumer overflow = endpointId -> {};
 
@@ -163,7 +166,7 @@ public final class VpnDispatch {
     }
 
     /** What endpoints hold after an entry is told, before anybody hears of that. */
-    public void durable(VpnState state) {
+    private void durable(VpnState state) {
         state.tellChanged((endpointId, figures) -> {
             EndpointDispatch dispatch = endpoints.get(endpointId);
             if (dispatch != null) {
@@ -174,6 +177,20 @@ public final class VpnDispatch {
 
     /** An entry is on disk and applied: its messages are offered, its removals take effect, its failed attempts return. */
     public void committed(EntryHead head, VpnState state) {
+        synchronized (entryLock) {
+            durable(state);
+            feed(head, state);
+        }
+    }
+
+    /** Runs a short read that sees each entry fully applied or not at all, so that backlog and counters agree. */
+    public <T> T betweenEntries(Supplier<T> read) {
+        synchronized (entryLock) {
+            return read.get();
+        }
+    }
+
+    private void feed(EntryHead head, VpnState state) {
         Set<FirstWait> waits = firstWaits(head);
         for (MessageSlot slot : head.messages()) {
             for (Placement placement : slot.placements()) {

@@ -205,6 +205,10 @@ final class EngineAdministration implements VpnAdministration {
         VpnCore core = core();
         EndpointConfig endpoint = EndpointChanges.require(core, kind, name);
         EndpointDispatch dispatch = EngineMessages.dispatch(core, endpoint);
+        return core.dispatch().betweenEntries(() -> statistics(dispatch));
+    }
+
+    private static EndpointStatistics statistics(EndpointDispatch dispatch) {
         DispatchFigures figures = dispatch.figures();
         DispatchCounters counters = figures.counters();
         EndpointFigures durable = dispatch.durable();

@@ -23,6 +23,9 @@ final class HandDrivenDuties extends ScheduledThreadPoolExecutor {
     /** Tasks that were handed over and are not done; guarded by itself. */
     private final int[] undone = {0};
 
+    /** Runs on the submitting thread before each task is accepted. */
+    volatile Runnable onSubmit = () -> {};
+
     private record Retry(Runnable task, Duration delay) {}
 
     HandDrivenDuties() {
@@ -62,6 +65,7 @@ final class HandDrivenDuties extends ScheduledThreadPoolExecutor {
 
     @Override
     public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+        onSubmit.run();
         if (holding && delay > 0) {
             retries.add(new Retry(task, Duration.of(delay, unit.toChronoUnit())));
             return new Periodic(task);
@@ -112,11 +116,16 @@ final class HandDrivenDuties extends ScheduledThreadPoolExecutor {
 
     /** Every periodic duty once, in the order in which they were scheduled. */
     void runAll() {
-        List<Periodic> now;
-        synchronized (this) {
-            periodic.removeIf(Periodic::isCancelled);
-            now = List.copyOf(periodic);
-        }
-        now.forEach(each -> each.duty.run());
+        scheduled().forEach(each -> each.duty.run());
+    }
+
+    /** Runs only the checkpoint, which is the first periodic duty of a VPN. */
+    void runCheckpoint() {
+        scheduled().get(0).duty.run();
+    }
+
+    private synchronized List<Periodic> scheduled() {
+        periodic.removeIf(Periodic::isCancelled);
+        return List.copyOf(periodic);
     }
 }

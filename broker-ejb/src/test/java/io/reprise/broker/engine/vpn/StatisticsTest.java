@@ -4,6 +4,8 @@ import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.VpnStatistics;
@@ -12,7 +14,9 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +53,32 @@ class StatisticsTest {
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "b");
         assertThat(statistics().spooledMsgCount()).isZero();
         assertThat(statistics().spooledBytes()).isZero();
+    }
+
+    @Test
+    void endpointStatisticsNeverShowAHalfAppliedEntry() throws Exception {
+        broker.createQueue("in", "in");
+        broker.createQueue("out", "out");
+        Delivery delivery = broker.publishAndReceive(broker.consume("in"), "in", "request");
+        FutureTask<EndpointStatistics> read =
+                new FutureTask<>(() -> broker.administration.endpointStatistics(EndpointKind.QUEUE, "in"));
+        Thread reader = new Thread(read);
+        DeliverySession waiting = broker.consume("out");
+        assertThat(waiting.receiveNow()).isNull();
+        waiting.whenAvailable(() -> {});
+        broker.duties.awaitIdle();
+        // The committer submits that wake-up after it has offered the reply and before it counts the acknowledgement.
+        broker.duties.onSubmit = () -> {
+            broker.duties.onSubmit = () -> {};
+            reader.start();
+            Awaitility.await().until(() -> read.isDone() || reader.getState() == Thread.State.BLOCKED);
+        };
+
+        broker.vpn.commit(WorkUnit.acknowledging(delivery).publish(message("out", "reply"))).orThrow();
+
+        EndpointStatistics seen = read.get(10, TimeUnit.SECONDS);
+        assertThat(seen.spooledMsgCount()).isZero();
+        assertThat(seen.acknowledgedMsgs()).isEqualTo(1);
     }
 
     @Test
