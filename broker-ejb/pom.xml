@@ -165,6 +165,27 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The MariaDB launcher is published by it-tests, which depends on this module, so it is used as source -->
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.build.testSourceDirectory}</root>
+                <root>${project.basedir}/../it-tests/src/main/java</root>
+              </compileSourceRoots>
+              <testIncludes>
+                <include>io/reprise/broker/engine/**/*.java</include>
+                <include>io/reprise/broker/it/database/*.java</include>
+                <include>io/reprise/broker/it/process/*.java</include>
+              </testIncludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
@@ -188,7 +209,7 @@
             </goals>
             <configuration>
               <includes>
-                <include>**/*.class</include>
+                <include>io/reprise/broker/engine/**/*.class</include>
               </includes>
               <excludes>
                 <exclude>**/*Test.class</exclude>

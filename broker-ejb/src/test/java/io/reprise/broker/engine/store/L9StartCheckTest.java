@@ -98,7 +98,7 @@ class L9StartCheckTest {
             List<String> warnings = ServerCheck.run(connection);
 
             assertThat(warnings).hasSize(2);
-            assertThat(warnings).anyMatch(warning -> warning.startsWith("innodb_log_file_size = 134217728"));
+            assertThat(warnings).anyMatch(warning -> warning.startsWith("innodb_log_file_size = 100663296"));
             assertThat(warnings).anyMatch(warning -> warning.startsWith("useServerPrepStmts"));
         }
     }
@@ -107,6 +107,17 @@ class L9StartCheckTest {
     void saysThatThePasswordIsWrong() {
         assertRefused(ErrorCode.DATABASE_ACCESS_REFUSED, () -> open(server.url(schema), "wrong"))
                 .hasMessageContaining("Access denied for user 'reprise'");
+    }
+
+    @Test
+    void acceptsAPasswordWithAQuote() {
+        MariaDbServer good = MariaDbServer.shared();
+        good.execute("GRANT ALL ON *.* TO quoted@'%' IDENTIFIED BY 'rep''rise'");
+
+        try (Database database =
+                Database.connect(good.url(TestDatabase.schema()), "quoted", "rep'rise", TestDatabase.OPTIONS)) {
+            assertThat(database.vpnNames()).contains("default");
+        }
     }
 
     @Test

@@ -1,57 +1,55 @@
 package io.reprise.broker.engine.store;
 
-import java.io.BufferedReader;
+import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.database.MariaDbSettings;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A real MariaDB for tests: one per JVM by {@link #shared()}, on new data in a temporary folder, or one of a test's own that it may
- * kill and start again. {@link #newDatabase()} gives each test an empty schema. Stopped with the JVM.
+ * An {@link EmbeddedMariaDb} configured for engine tests. {@link #shared()} returns the server of this JVM, and
+ * {@link #own} starts one that a test may kill. Every server ends with the JVM.
  */
 public final class MariaDbServer implements AutoCloseable {
-    private static final MariaDbBinaries BINARIES = new MariaDbBinaries();
+    /** Undoes the launcher's tuning, because the store must work on a server with stock settings. */
+    private static final List<String> STOCK_OPTIONS = List.of(
+            "--character-set-server=latin1",
+            "--transaction-isolation=REPEATABLE-READ",
+            "--max-allowed-packet=16M",
+            "--innodb-log-file-size=96M");
+
+    private static final int BUFFER_POOL_MB = 128;
     private static final AtomicInteger DATABASES = new AtomicInteger();
     private static @Nullable MariaDbServer shared;
 
-    private final Path folder;
-    private final List<String> command;
-    private final int port;
-    private @Nullable Process process;
+    private final EmbeddedMariaDb server;
 
     private MariaDbServer(List<String> options) {
+        List<String> all = Stream.concat(STOCK_OPTIONS.stream(), options.stream()).toList();
         try {
-            folder = Files.createTempDirectory("reprise-store");
-            install();
-            // As late as possible: until the server has it, it may be somebody else's.
-            port = freePort();
-            command = command(options);
+            Path folder = Files.createTempDirectory("reprise-store");
+            server = EmbeddedMariaDb.start(new MariaDbSettings(folder, true, 0, BUFFER_POOL_MB, all));
         } catch (IOException failure) {
-            throw new IllegalStateException("MariaDB cannot be installed", failure);
+            throw new UncheckedIOException(failure);
         }
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
-        start();
     }
 
     /** The server that all tests of this JVM share; nobody may stop it. */
     public static synchronized MariaDbServer shared() {
         if (shared == null) {
-            shared = new MariaDbServer(List.of());
+            // This server is never restarted, so it need not wait for the disk.
+            shared = own("--debug-no-sync");
         }
         return shared;
     }
@@ -62,15 +60,15 @@ public final class MariaDbServer implements AutoCloseable {
     }
 
     public int port() {
-        return port;
+        return server.port();
     }
 
     public String user() {
-        return "reprise";
+        return server.user();
     }
 
     public String password() {
-        return "rep'rise";
+        return server.password();
     }
 
     /** Makes an empty schema and returns its name. */
@@ -82,7 +80,7 @@ public final class MariaDbServer implements AutoCloseable {
 
     /** The URL of a schema, without options. */
     public String url(String database) {
-        return url(database, port);
+        return server.jdbcUrl(database);
     }
 
     /** The same schema by way of another port, for a proxy. */
@@ -105,98 +103,19 @@ public final class MariaDbServer implements AutoCloseable {
 
     /** SIGKILL. */
     public void kill() {
-        running().destroyForcibly().onExit().join();
+        server.kill();
     }
 
     /** Starts it, on the same data and port, after {@link #kill()}. */
     public void start() {
-        try {
-            ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-            builder.environment()
-                    .merge(
-                            "LD_LIBRARY_PATH",
-                            BINARIES.base().resolve("libs").toString(),
-                            (given, own) -> own + ":" + given);
-            process = builder.start();
-            BufferedReader output =
-                    new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
-            awaitReady(output);
-            Thread drain = new Thread(() -> output.lines().forEach(line -> {}), "mariadb-output");
-            drain.setDaemon(true);
-            drain.start();
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        server.start();
     }
 
     @Override
     public void close() {
-        if (process != null) {
-            process.destroyForcibly().onExit().join();
+        if (server.isRunning()) {
+            server.kill();
         }
-        try (Stream<Path> files = Files.walk(folder)) {
-            files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(java.io.File::delete);
-        } catch (IOException | UncheckedIOException failure) {
-            System.err.println("left behind: " + folder);
-        }
-    }
-
-    private Process running() {
-        if (process == null) {
-            throw new IllegalStateException("not started");
-        }
-        return process;
-    }
-
-    private Path data() {
-        return folder.resolve("data");
-    }
-
-    private void install() throws IOException {
-        Files.createDirectories(folder.resolve("tmp"));
-        Files.writeString(folder.resolve("init.sql"), """
-                CREATE USER IF NOT EXISTS reprise@'%' IDENTIFIED BY 'rep''rise';
-                GRANT ALL ON *.* TO reprise@'%' WITH GRANT OPTION;
-                """);
-        BINARIES.install(data());
-    }
-
-    private List<String> command(List<String> options) {
-        List<String> words = new ArrayList<>(List.of(
-                BINARIES.server().toString(),
-                "--no-defaults",
-                "--user=root",
-                "--basedir=" + BINARIES.base(),
-                "--datadir=" + data(),
-                "--lc-messages-dir=" + BINARIES.messages(),
-                "--tmpdir=" + folder.resolve("tmp"),
-                "--socket=" + folder.resolve("socket"),
-                "--init-file=" + folder.resolve("init.sql"),
-                "--bind-address=127.0.0.1",
-                "--port=" + port,
-                "--max-connections=400",
-                "--skip-ssl", // with a certificate of its own it takes seconds to be up
-                "--skip-name-resolve",
-                "--innodb-buffer-pool-size=128M",
-                "--innodb-log-file-size=128M"));
-        words.addAll(options);
-        return words;
-    }
-
-    private static void awaitReady(BufferedReader output) throws IOException {
-        List<String> seen = new ArrayList<>();
-        for (String line = output.readLine(); line != null; line = output.readLine()) {
-            seen.add(line);
-            if (line.contains("ready for connections")) {
-                return;
-            }
-        }
-        throw new IllegalStateException(String.join("\n", seen));
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
+        server.close();
     }
 }
