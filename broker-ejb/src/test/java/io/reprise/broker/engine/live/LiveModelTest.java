@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.live;
 
-import java.util.Random;
+import io.reprise.broker.model.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LiveModelTest {
     private static final int STEPS = 250;
     private static final int RUNS = 400;
-    private static final long SEED = 30_000;
+    private static final long SEED_OFFSET = 30_000;
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
@@ -24,7 +24,7 @@ class LiveModelTest {
     @Test
     void everyStreamIsWhatTheModelAllowsWithAnySeed() {
         int runs = Integer.getInteger("campaign.live", RUNS);
-        long first = Long.getLong("campaign.live.seed", runs == RUNS ? SEED : new Random().nextInt(1 << 30));
+        long first = Long.getLong("campaign.live.seed", SEED_OFFSET + Seeds.seed());
         System.getLogger(LiveModelTest.class.getName())
                 .log(System.Logger.Level.INFO, "{0} runs, seeds from {1}", runs, Long.toString(first));
         for (long seed = first; seed < first + runs; seed++) {

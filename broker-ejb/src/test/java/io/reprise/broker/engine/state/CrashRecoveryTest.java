@@ -1,20 +1,32 @@
 package io.reprise.broker.engine.state;
 
+import io.reprise.broker.model.testing.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Recovery after a crash at any moment is exact [LOG.md L15]. A failure names its seed; {@code -Dfold.seed=<seed>} runs it alone, and
- * {@code -Dfold.runs=<n>} more of them than usual, from {@code -Dfold.from=<seed>} on.
+ * {@code -Psystem -Dfold.runs=<n>} more of them than usual, from {@code -Dfold.from=<seed>} on.
  */
 class CrashRecoveryTest {
     private static final int STEPS = 150;
+    private static final int QUICK_RUNS = 200;
 
     @Test
     void recoversWhatTheLogSaysAfterACrashAtAnyMoment() {
-        long from = Long.getLong("fold.from", 1);
-        long runs = Long.getLong("fold.runs", 2_000);
-        for (long seed = from; seed < from + runs; seed++) {
+        run(0, QUICK_RUNS);
+    }
+
+    @Test
+    @Tag("system")
+    void recoversWithManyMoreSeeds() {
+        run(QUICK_RUNS, Long.getLong("fold.runs", 2_000));
+    }
+
+    private static void run(long firstRun, long runs) {
+        long from = Long.getLong("fold.from", Seeds.seed());
+        for (long seed = from + firstRun; seed < from + runs; seed++) {
             CrashSimulation.run(seed, STEPS);
         }
     }

@@ -50,9 +50,14 @@ class L17LoggedIndexTest {
     }
 
     @Test
-    void l17_findsAnyOfTenMillionMessagesByTimeAndByIdInFewSteps() {
+    void l17_findsAnyOfTenMillionMessagesByTimeAndByIdInFewStepsUntilItIsTrimmed() {
         tenMillionMessages();
 
+        assertAllAreFound();
+        assertTrimmedOnesAreNotFound();
+    }
+
+    private void assertAllAreFound() {
         for (int entry : List.of(0, 1, 511, 512, 999_999, 1_234_567, ENTRIES - 1)) {
             long first = firstIdOf(entry);
             assertThat(inFewSteps(() -> log.firstMsgIdAtOrAfter(timeOf(entry)))).isEqualTo(first);
@@ -69,10 +74,7 @@ class L17LoggedIndexTest {
         assertThat(log.count(firstIdOf(1_000) - 1, firstIdOf(1_999_000) - 1)).isEqualTo(1_998_000L * MESSAGES_AN_ENTRY);
     }
 
-    @Test
-    void l17_whatIsTrimmedOfTenMillionMessagesIsFoundNoMore() {
-        tenMillionMessages();
-
+    private void assertTrimmedOnesAreNotFound() {
         Cut cut = log.olderThan(timeOf(1_234_567));
         index.trim(cut.throughMsgId(), cut.messages(), cut.sizeBytes());
 

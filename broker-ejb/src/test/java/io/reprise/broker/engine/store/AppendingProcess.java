@@ -2,6 +2,7 @@ package io.reprise.broker.engine.store;
 
 import io.reprise.broker.engine.store.AppendResult.Kind;
 import io.reprise.broker.model.store.LogEntry;
+import io.reprise.broker.model.testing.Seeds;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -49,7 +50,7 @@ final class AppendingProcess {
     }
 
     private static void appendUntilFenced(VpnStore store) {
-        Random random = new Random();
+        Random random = new Random(Seeds.seed());
         AppendResult.Kind kind = Kind.COMMITTED;
         for (long commitNo = store.openingCommitNo() + 1; kind == Kind.COMMITTED; commitNo++) {
             LogEntry entry = entry(store, commitNo, random.nextLong());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.store.AppendResult.Kind;
 import io.reprise.broker.engine.store.FaultyProxy.Fault;
 import io.reprise.broker.model.store.LogEntry;
+import io.reprise.broker.model.testing.Seeds;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,9 +113,9 @@ class L2AmbiguousCommitTest {
     }
 
     @Test
+    @Tag("system")
     void storesEveryEntryExactlyOnceUnderRandomCuts() {
-        long seed = System.nanoTime();
-        System.out.println("L2AmbiguousCommitTest seed " + seed);
+        long seed = Seeds.seed();
         Random random = new Random(seed);
         Fault[] faults = {
             Fault.CUT_BEFORE, Fault.CUT_AFTER, Fault.CUT_WHILE, Fault.CUT_DELIVER_LATE, Fault.CUT_DELIVER_LATE

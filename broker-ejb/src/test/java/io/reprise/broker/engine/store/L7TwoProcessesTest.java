@@ -4,15 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.store.AppendResult.Kind;
 import io.reprise.broker.engine.store.FaultyProxy.Fault;
+import io.reprise.broker.engine.vpn.ChildJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * goes on. What it was told is stored is there, and nothing of it comes after.
  */
 @Timeout(120)
+@Tag("system")
 class L7TwoProcessesTest {
     private static final int ENTRIES_BEFORE = 30;
 
@@ -38,18 +40,8 @@ class L7TwoProcessesTest {
         proxy = new FaultyProxy(server.port(), TestDatabase.MARKER);
         database = TestDatabase.connect(
                 server.port(), DatabaseOptions.defaults().withLiveOwnerWait(Duration.ofSeconds(10)));
-        owner = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx128m",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                        AppendingProcess.class.getName(),
-                        server.url(TestDatabase.schema(), proxy.port()),
-                        server.user(),
-                        server.password())
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
+        owner = ChildJvm.start(
+                AppendingProcess.class, server.url(TestDatabase.schema(), proxy.port()), server.user(), server.password());
         said = owner.inputReader(StandardCharsets.UTF_8);
     }
 

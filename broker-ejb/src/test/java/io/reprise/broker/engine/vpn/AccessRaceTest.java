@@ -36,7 +36,7 @@ class AccessRaceTest {
     private static final int SHORT_FORM = 100;
     private static final int THREADS = 4;
 
-    private final TestVpn broker = TestVpn.start();
+    private final TestVpn broker = TestVpn.start(TestVpn::withTimedMarks);
     private final Acl acl = new Acl(broker);
     /** Changes begun and answered; after an even number of them the right is there. */
     private final AtomicInteger begun = new AtomicInteger();
@@ -115,10 +115,13 @@ class AccessRaceTest {
         return broker.core().atBoundary(VpnState::lastMsgId);
     }
 
+    @SuppressWarnings("ThreadPriorityCheck")
     private Callable<Boolean> untilOver(Runnable once) {
         return () -> {
             while (!over.get()) {
                 once.run();
+                // A refused call never blocks, so these threads would starve the committer.
+                Thread.yield();
             }
             return true;
         };

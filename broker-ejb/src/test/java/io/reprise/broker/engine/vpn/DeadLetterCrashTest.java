@@ -22,6 +22,7 @@ import java.util.Objects;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +81,7 @@ class DeadLetterCrashTest {
     }
 
     @Test
+    @Tag("system")
     void killedJustBeforeItsCommitTheBrokerHasNotMovedItAndItGoesAtItsNextTurn() throws Exception {
         killWhileMoving(Fault.HOLD_REQUEST);
 
@@ -105,6 +107,7 @@ class DeadLetterCrashTest {
     }
 
     @Test
+    @Tag("system")
     void killedJustAfterItsCommitTheBrokerHasMovedIt() throws Exception {
         killWhileMoving(Fault.HOLD_ANSWER);
 

@@ -11,12 +11,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server that dies in an import of several VPNs [spec 5.3, ADR 0018]: each VPN has all of it or nothing, and the same again does the rest. */
 @Timeout(180)
+@Tag("system")
 class DefinitionsCrashTest {
     private static final String DOCUMENT =
             ("{'definitionsVersion':1,'msgVpns':[{'msgVpnName':'default','queues':[{'queueName':'first'},"

@@ -38,7 +38,7 @@ class DeliveryRaceTest {
     private static final int THREADS = 6;
     private static final Duration SHORT = Duration.ofMillis(5);
 
-    private final TestVpn broker = TestVpn.start();
+    private final TestVpn broker = TestVpn.start(TestVpn::withTimedMarks);
     private final AtomicInteger done = new AtomicInteger();
 
     @AfterEach

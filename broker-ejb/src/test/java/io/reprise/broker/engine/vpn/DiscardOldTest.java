@@ -185,13 +185,15 @@ class DiscardOldTest {
 
     /** Nothing that has nowhere to go is lost, or kept from its consumers: the queue is full then, as others are. */
     @Test
-    void whileTheDeadMessageQueueIsFullNewMessagesAreRefused() {
+    void whileTheDeadMessageQueueIsFullNewMessagesAreRefused() throws InterruptedException {
         broker.change(DMQ, EndpointAttributes.MAX_MSG_SIZE, 10L);
         broker.createQueue("q", discarding(), "q");
         fill();
         assertThat(broker.publish(thousandBytes("over"))).isInstanceOf(Stored.class);
         await(() -> broker.publish(thousandBytes("refused")) instanceof Rejected rejected
                 && rejected.code() == ErrorCode.QUEUE_QUOTA_EXCEEDED);
+        // While an earlier eviction is still running, runAll would leave the work to it and return early.
+        broker.duties.awaitIdle();
         long there = broker.spooled("q");
         assertThat(broker.figures("q").heldMsgCount()).isZero();
         assertThat(broker.figures("q").overflowedMsgs()).isZero();

@@ -37,7 +37,7 @@ import java.util.stream.IntStream;
 final class EngineModelRun implements AutoCloseable {
     private final Random random;
     private TestVpn broker = TestVpn.start(
-            settings -> settings.withCacheBytes(100_000).withMarkAges(Duration.ofDays(1), Duration.ofDays(1)));
+            settings -> settings.withCacheBytes(100_000));
     private final List<NaiveQueue> queues = new ArrayList<>();
     private final List<Consumer> consumers = new ArrayList<>();
     private final Map<BranchId, Work> branches = new LinkedHashMap<>();

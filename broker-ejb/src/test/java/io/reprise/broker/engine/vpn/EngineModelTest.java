@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.model.testing.Seeds;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,10 +19,10 @@ class EngineModelTest {
         run(seed, STEPS);
     }
 
-    /** Another seed each time; a failure names it. A longer run: {@code -Dreprise.model.steps=100000}. */
+    /** A failure names its seed. A longer run: {@code -Dreprise.model.steps=100000}. */
     @Test
     void behavesAsTheModelWithAnySeed() {
-        run(new Random().nextLong(), Integer.getInteger("reprise.model.steps", STEPS));
+        run(new Random(Seeds.seed()).nextLong(), Integer.getInteger("reprise.model.steps", STEPS));
     }
 
     private static void run(long seed, int steps) {

@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What it costs to be looked at (issue 6): prints what docs/benchmarks.md tells, and holds what must hold on any machine. */
+/** Monitoring does not depend on the committer. The bench stage also prints its cost for docs/benchmarks.md. */
 class FiguresCostTest {
     private static final int ENDPOINTS = 10_000;
     private static final int PUBLISHES = 20_000;
@@ -77,19 +79,31 @@ class FiguresCostTest {
         return PUBLISHES * 1_000_000_000L / (System.nanoTime() - began);
     }
 
-    @Test
-    void tenThousandEndpointsAreLookedAtWithoutTheCommitter() throws Exception {
+    private void createBoundQueues(int count) {
         metrics.readFrom(each -> each.accept("default", broker.administration.statistics()));
-        for (int i = 0; i < ENDPOINTS; i++) {
+        for (int i = 0; i < count; i++) {
             broker.administration.createEndpoint(EndpointKind.QUEUE, "q" + i, queue(), filters("q" + i));
             broker.vpn.bind(new BindRequest(EndpointKind.QUEUE, "q" + i, "client" + i % 500));
         }
+    }
+
+    @Test
+    void monitoringAnswersWhileTheCommitterIsBlocked() throws Exception {
+        createBoundQueues(200);
+
+        assertMonitoringAnswersDuringAnOutage();
+    }
+
+    @Test
+    @Tag("bench")
+    void tenThousandEndpointsAreLookedAtWithoutTheCommitter() throws Exception {
+        createBoundQueues(ENDPOINTS);
         publishesPerSecond();
         long alone = publishesPerSecond();
-        boolean[] over = {false};
+        AtomicBoolean over = new AtomicBoolean();
         Future<Integer> looking = broker.inBackground(() -> {
             int looks = 0;
-            while (!over[0]) {
+            while (!over.get()) {
                 scrape();
                 page();
                 watch.runOnce();
@@ -98,7 +112,7 @@ class FiguresCostTest {
             return looks;
         });
         long lookedAt = publishesPerSecond();
-        over[0] = true;
+        over.set(true);
         int looks = looking.get(60, TimeUnit.SECONDS);
         System.out.println("scrape " + medianMicros(this::scrape) + " us, page of 100 " + medianMicros(this::page)
                 + " us, alarms "
@@ -109,6 +123,10 @@ class FiguresCostTest {
                 + " us; publishes/s alone " + alone + ", while looked at without a pause " + lookedAt + " (" + looks
                 + " looks)");
 
+        assertMonitoringAnswersDuringAnOutage();
+    }
+
+    private void assertMonitoringAnswersDuringAnOutage() throws Exception {
         broker.rows().goAway();
         PendingOutcome writing = broker.vpn.submit(WorkUnit.publishing(message("q1", "waits")));
         broker.awaitWriting();
@@ -122,6 +140,7 @@ class FiguresCostTest {
     }
 
     @Test
+    @Tag("bench")
     void anObservationIsFewNanoseconds() {
         CommitListener listener = metrics.commitListener("default");
         long nanos = 0;

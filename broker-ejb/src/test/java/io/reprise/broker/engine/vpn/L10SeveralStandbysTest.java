@@ -9,8 +9,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class L10SeveralStandbysTest {
     private static final Duration SOON = Duration.ofSeconds(20);
 
-    private final ScheduledExecutorService duties = Executors.newScheduledThreadPool(4);
+    private final HandDrivenDuties duties = new HandDrivenDuties();
     private final Tenure.EngineParts parts = new Tenure.EngineParts(
             new EngineThreads(Thread::new, duties, duties),
             EngineSettings.defaults("test"),
@@ -39,16 +38,24 @@ class L10SeveralStandbysTest {
     }
 
     @Test
-    void l10_oneLookAtATimeWaitsForAnOwnerToGo() {
+    void l10_oneLookAtATimeWaitsForAnOwnerToGo() throws Exception {
+        duties.holdRetries();
         for (int i = 0; i < 3; i++) {
-            standby("vpn" + i).openSoon(0);
+            standby("vpn" + i).tryOpen();
         }
+        FutureTask<Duration> first = new FutureTask<>(duties::retry);
+        duties.execute(first);
         Awaitility.await().atMost(SOON).until(() -> waiting.get() == 1);
 
-        Awaitility.await().during(Duration.ofSeconds(2)).atMost(SOON).until(() -> mostWaiting.get() == 1);
-        ownersGo.countDown();
+        duties.retry();
+        duties.retry();
+        assertThat(looks).as("the other two are postponed").hasValue(4);
 
-        Awaitility.await().atMost(SOON).until(() -> looks.get() >= 6);
+        ownersGo.countDown();
+        first.get();
+        duties.retry();
+        duties.retry();
+        assertThat(looks).hasValue(6);
         assertThat(mostWaiting).hasValue(1);
     }
 

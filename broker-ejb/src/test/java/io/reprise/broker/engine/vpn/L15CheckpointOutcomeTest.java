@@ -49,7 +49,7 @@ class L15CheckpointOutcomeTest {
         ScriptedStore.Gate first = broker.holdCommitter();
         PendingOutcome second = broker.vpn.submit(WorkUnit.publishing(message("nobody's", "x")));
         Future<Boolean> checkpoint = broker.inBackground(() -> {
-            broker.duties.runAll();
+            broker.duties.runCheckpoint();
             return true;
         });
         broker.awaitWaiting(2);

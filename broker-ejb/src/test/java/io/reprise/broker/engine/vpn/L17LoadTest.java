@@ -29,7 +29,7 @@ class L17LoadTest {
     private static final int PUBLISHERS = 3;
     private static final int MESSAGES = 400;
 
-    private final TestVpn broker = TestVpn.start();
+    private final TestVpn broker = TestVpn.start(TestVpn::withTimedMarks);
 
     @AfterEach
     void close() {

@@ -106,13 +106,13 @@ class L3CommitterTest {
     void l3_aFaultInApplyingRebuildsTheVpnAndWhatWasStoredIsThere() {
         broker.publish("q", "m1");
         broker.onCommit = () -> {
+            broker.onCommit = () -> {};
             throw new IllegalStateException("fault in applying");
         };
 
         CommitOutcome outcome = broker.publish("q", "m2");
 
         assertThat(outcome).isInstanceOf(Stored.class);
-        broker.onCommit = () -> {};
         broker.awaitServing();
         assertThat(broker.drain(broker.consume("q"))).containsExactly("m1", "m2");
     }

@@ -8,6 +8,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +58,7 @@ class LostUpdateTest {
     @ParameterizedTest
     @EnumSource
     void ofAllWhoReadAVersionOneChangesOrDeletesIt(VersionedKind kind) throws Exception {
-        long seed = System.nanoTime();
+        long seed = Seeds.seed();
         Set<Long> taken = ConcurrentHashMap.newKeySet();
         Queue<Long> twice = new ConcurrentLinkedQueue<>();
         AtomicInteger refused = new AtomicInteger();

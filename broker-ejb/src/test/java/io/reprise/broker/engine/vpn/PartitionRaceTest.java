@@ -38,7 +38,7 @@ class PartitionRaceTest {
     private static final int THREADS = 8;
     private static final Duration SHORT = Duration.ofMillis(2);
 
-    private TestVpn broker = TestVpn.start();
+    private TestVpn broker = TestVpn.start(TestVpn::withTimedMarks);
     /** How many of each key are acknowledged: the next to be handled. */
     private final AtomicIntegerArray handled = new AtomicIntegerArray(KEYS);
 

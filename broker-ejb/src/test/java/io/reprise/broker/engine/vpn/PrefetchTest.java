@@ -252,7 +252,6 @@ class PrefetchTest {
         DeliverySession session = broker.consume("q");
 
         session.giveBack(next(session));
-        broker.awaitCommitter(); // which takes back its mark, if it has one by now
 
         assertThat(broker.drain(session)).containsExactly("m1", "m2", "m3", "m4", "m5", "m6");
     }

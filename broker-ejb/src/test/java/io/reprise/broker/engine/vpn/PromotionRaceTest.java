@@ -13,6 +13,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -82,6 +83,7 @@ class PromotionRaceTest {
             long promoted = i;
             Awaitility.await()
                     .atMost(TestVpn.SOON)
+                    .pollInterval(Duration.ofMillis(1))
                     .until(() -> vpn.core().liveStore().promotedMsgs() == promoted);
         }
     }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.model.testing.Seeds;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +21,7 @@ class RedeliveryModelTest {
 
     @Test
     void everyMessageIsWhereTheModelHasItWithAnySeed() {
-        long seed = Long.getLong("campaign.redelivery.seed", new Random().nextLong());
+        long seed = Long.getLong("campaign.redelivery.seed", new Random(Seeds.seed()).nextLong());
         int steps = Integer.getInteger("campaign.redelivery", STEPS);
         System.getLogger(RedeliveryModelTest.class.getName())
                 .log(System.Logger.Level.INFO, "{0} steps, seed {1}", steps, Long.toString(seed));

@@ -29,10 +29,9 @@ import org.junit.jupiter.api.Test;
 /** What counts as an attempt, and what comes again [spec 4.3]. */
 class RedeliveryTest {
     private static final BranchId BRANCH = new BranchId(1, new byte[] {1}, new byte[] {2});
-    private static final Duration NEVER = Duration.ofDays(1);
-    /** A caller waits for a second; and no mark of a delivery is in an operation's way. */
+    /** A caller waits for a second. */
     private static final UnaryOperator<EngineSettings> GIVES_UP_SOON =
-            settings -> settings.withPublishTimeout(Duration.ofSeconds(1)).withMarkAges(NEVER, NEVER);
+            settings -> settings.withPublishTimeout(Duration.ofSeconds(1));
 
     private TestVpn broker = TestVpn.start();
 

@@ -12,6 +12,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
+import io.reprise.broker.model.testing.Seeds;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A broker killed in every state of a replay goes on where its log stands [spec 2.4]: nothing is skipped, what was durably acknowledged does
  * not come again, the order stays. A longer run: {@code -Dcampaign.replay.kills=50}.
  */
+@Tag("system")
 class ReplayCrashTest {
     private static final int PUBLISHED_BEFORE = 60;
     private static final int UNACKED = 12;
@@ -62,7 +65,7 @@ class ReplayCrashTest {
     @Test
     void goesOnWhereItWasWheneverItIsKilled() throws Exception {
         int kills = Integer.getInteger("campaign.replay.kills", 8);
-        long seed = Long.getLong("campaign.replay.seed", System.nanoTime());
+        long seed = Long.getLong("campaign.replay.seed", Seeds.seed());
         Path file = folder.resolve("events");
         prepare(file);
         Map<String, Integer> killed = new HashMap<>();

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.model.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -14,7 +15,8 @@ class ReplayLogModelTest {
     @Test
     void theLogHoldsWhatAListWouldWhateverHappensToIt() {
         long runs = Long.getLong("log.runs", 25);
-        for (long seed = 1; seed <= runs; seed++) {
+        long first = Seeds.seed();
+        for (long seed = first; seed < first + runs; seed++) {
             ReplayLogRun.run(seed, STEPS);
         }
     }

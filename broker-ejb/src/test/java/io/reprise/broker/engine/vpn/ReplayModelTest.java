@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
-import java.util.Random;
+import io.reprise.broker.model.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReplayModelTest {
     private static final int STEPS = 120;
     private static final int RUNS = 150;
-    private static final long SEED = 20_000;
+    private static final long SEED_OFFSET = 20_000;
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
@@ -24,7 +24,7 @@ class ReplayModelTest {
     @Test
     void everyEndpointGetsWhatTheModelSaysWithAnySeed() {
         int runs = Integer.getInteger("campaign.replay", RUNS);
-        long first = Long.getLong("campaign.replay.seed", runs == RUNS ? SEED : new Random().nextInt());
+        long first = Long.getLong("campaign.replay.seed", SEED_OFFSET + Seeds.seed());
         System.getLogger(ReplayModelTest.class.getName())
                 .log(System.Logger.Level.INFO, "{0} runs, seeds from {1}", runs, Long.toString(first));
         for (long seed = first; seed < first + runs; seed++) {

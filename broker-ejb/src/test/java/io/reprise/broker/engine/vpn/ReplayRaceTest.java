@@ -48,7 +48,7 @@ class ReplayRaceTest {
     private static final int PUBLISHED_BEFORE = 200;
     private static final Duration SHORT = Duration.ofMillis(5);
 
-    private final TestVpn broker = TestVpn.start();
+    private final TestVpn broker = TestVpn.start(TestVpn::withTimedMarks);
     /** Everything published, by id: its topic's number. */
     private final SortedMap<Long, Integer> published = new ConcurrentSkipListMap<>();
     /** So many may be published yet. */

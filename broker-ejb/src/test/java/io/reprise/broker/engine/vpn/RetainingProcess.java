@@ -4,6 +4,7 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.io.BufferedReader;
@@ -90,7 +91,7 @@ final class RetainingProcess implements AutoCloseable {
     }
 
     private static void publish(MessageVpn vpn, Publisher publisher, int from, FileOutputStream events) {
-        Random random = new Random();
+        Random random = new Random(Seeds.seed() + 31L * from + publisher.name().hashCode());
         Map<String, Integer> numbers = new ConcurrentHashMap<>();
         for (int sent = 1; true; sent++) {
             String subject = publisher.subject(random.nextInt(SUBJECTS_A_PUBLISHER));

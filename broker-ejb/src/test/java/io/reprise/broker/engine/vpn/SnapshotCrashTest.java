@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.vpn.RetainingProcess.Publisher;
 import io.reprise.broker.model.live.LiveMessage;
+import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.topic.TopicName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A broker killed during a storm of retained updates: each snapshot is one that was published, whole, none older than one that was there
  * before, and none older than the newest acknowledged guaranteed one [spec 3.1]. A longer run: {@code -Dcampaign.snapshot.kills=50}.
  */
+@Tag("system")
 class SnapshotCrashTest {
     @TempDir
     Path folder;
@@ -34,7 +37,7 @@ class SnapshotCrashTest {
     @Test
     void eachSnapshotIsOneThatWasPublishedAndNotOlderThanWhatWasAcknowledged() throws Exception {
         int kills = Integer.getInteger("campaign.snapshot.kills", 4);
-        long seed = Long.getLong("campaign.snapshot.seed", System.nanoTime());
+        long seed = Long.getLong("campaign.snapshot.seed", Seeds.seed());
         Random random = new Random(seed);
         int checked = 0;
         for (int i = 0; i < kills; i++) {

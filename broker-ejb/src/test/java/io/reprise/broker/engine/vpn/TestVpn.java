@@ -46,10 +46,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A VPN whole, on a store in memory that plays a script, with a clock and duties that a test drives. Steps down and recovers as
  * a real one does.
+ *
+ * <p>By default deliveries are not marked in the log as they age. That entry is written after a few milliseconds of
+ * real time, so it could consume a fault that a test scripted for another entry.
  */
 final class TestVpn implements AutoCloseable {
     static final Duration SOON = Duration.ofSeconds(10);
     static final Duration NOW = Duration.ZERO;
+    private static final Duration NEVER = Duration.ofDays(1);
 
     final SettableClock clock;
     final ScriptedStore.Script script;
@@ -150,6 +154,12 @@ final class TestVpn implements AutoCloseable {
         return start(settings, clock, clock);
     }
 
+    /** Restores the production mark ages, for tests in which marks should race with other operations. */
+    static EngineSettings withTimedMarks(EngineSettings settings) {
+        EngineSettings defaults = EngineSettings.defaults("test");
+        return settings.withMarkAges(defaults.leastMarkAge(), defaults.forcedMarkAge());
+    }
+
     /** The wall clock and the database's apart. */
     static TestVpn start(SettableClock clock, SettableClock databaseClock) {
         return start(settings -> settings, clock, databaseClock);
@@ -161,7 +171,7 @@ final class TestVpn implements AutoCloseable {
                 InMemoryVpnStore.create("default", databaseClock),
                 clock,
                 new ScriptedStore.Script(),
-                settings.apply(EngineSettings.defaults("test")));
+                settings.apply(EngineSettings.defaults("test").withMarkAges(NEVER, NEVER)));
     }
 
     InMemoryVpnStore rows() {

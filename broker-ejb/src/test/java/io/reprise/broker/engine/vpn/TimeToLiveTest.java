@@ -63,7 +63,6 @@ class TimeToLiveTest {
         broker.clock.advance(Duration.ofSeconds(lives == 0 ? 1_000 : lives).minusMillis(1));
         Delivery before = next(session);
         session.giveBack(before);
-        broker.awaitCommitter(); // which takes back its mark, if it has one by now
         assertThat(before.expirationMillis()).isEqualTo(lives == 0 ? 0 : broker.clock.millis() + 1);
         broker.clock.advance(Duration.ofMillis(1));
 
