@@ -14,7 +14,9 @@ import java.util.List;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.MigrationVersion;
 import org.flywaydb.core.api.ResourceProvider;
+import org.flywaydb.core.api.output.MigrateResult;
 import org.flywaydb.core.api.resource.LoadableResource;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +44,7 @@ final class SchemaMigration {
      */
     static void run(DataSource dataSource) {
         try {
-            Flyway.configure(SchemaMigration.class.getClassLoader())
+            MigrateResult result = Flyway.configure(SchemaMigration.class.getClassLoader())
                     .dataSource(dataSource)
                     .table("reprise_schema_history")
                     .baselineOnMigrate(true)
@@ -50,11 +52,22 @@ final class SchemaMigration {
                     .resourceProvider(new NamedMigrations())
                     .load()
                     .migrate();
+            requireSupported(result.initialSchemaVersion);
         } catch (FlywayException failure) {
             throw new BrokerException(
                     ErrorCode.DATABASE_ACCESS_REFUSED,
                     "The schema cannot be brought to this version's form: " + SqlFailure.text(failure),
                     failure);
+        }
+    }
+
+    /** Flyway only warns about migrations newer than those it knows. Ours are numbered consecutively from 1. */
+    private static void requireSupported(@Nullable String version) {
+        if (MigrationVersion.fromVersion(version).isNewerThan(String.valueOf(MIGRATIONS.size()))) {
+            throw new BrokerException(
+                    ErrorCode.DATABASE_ACCESS_REFUSED,
+                    "The database schema has version " + version + ", but this broker supports at most version "
+                            + MIGRATIONS.size() + ". Deploy a newer broker or restore a backup.");
         }
     }
 
