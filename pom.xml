@@ -85,7 +85,7 @@
     <!-- -Dquick leaves out the checks while working; .ci/run never sets it -->
     <errorprone.args>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-client/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.annotation.Resource,jakarta.ejb.EJB,org.jboss.arquillian.test.api.ArquillianResource -Xep:MissingSummary:OFF -Xep:UnusedVariable:WARN</errorprone.args>
     <!-- Test JVMs are short-lived: the optimising compiler and a concurrent collector cost more CPU than they save -->
-    <test.jit.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jit.args>
+    <test.jit.args>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</test.jit.args>
     <test.jvm.args>-Xmx1g ${test.jit.args}</test.jvm.args>
     <!-- The JUnit tag expression that selects the stage; see CONTRIBUTING.md -->
     <test.tags>!system &amp; !campaign &amp; !bench</test.tags>
@@ -451,6 +451,8 @@
             <runOrder>alphabetical</runOrder>
             <systemPropertyVariables>
               <reprise.seed>${reprise.seed}</reprise.seed>
+              <!-- Otherwise each static call of jakarta.json.Json searches the whole class path for a provider -->
+              <jakarta.json.provider>org.eclipse.parsson.JsonProviderImpl</jakarta.json.provider>
               <test.jit.args>${test.jit.args}</test.jit.args>
               <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
@@ -469,6 +471,8 @@
             <runOrder>alphabetical</runOrder>
             <systemPropertyVariables>
               <reprise.seed>${reprise.seed}</reprise.seed>
+              <!-- Otherwise each static call of jakarta.json.Json searches the whole class path for a provider -->
+              <jakarta.json.provider>org.eclipse.parsson.JsonProviderImpl</jakarta.json.provider>
               <test.jit.args>${test.jit.args}</test.jit.args>
               <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
@@ -588,7 +592,7 @@
       <!-- Both stages in their long form, with random seeds: docs/campaigns.md -->
       <id>campaign</id>
       <properties>
-        <test.tags>!bench</test.tags>
+        <test.tags>system | !bench</test.tags>
         <test.jit.args>-XX:+TieredCompilation</test.jit.args>
         <test.forks>1</test.forks>
         <test.timeout>6h</test.timeout>

@@ -183,6 +183,7 @@
             </goals>
             <configuration>
               <inputSpec>${project.basedir}/../docs/openapi.json</inputSpec>
+              <quiet>true</quiet>
               <generatorName>java</generatorName>
               <library>native</library>
               <output>${project.build.directory}/generated-client</output>
@@ -349,37 +350,28 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
+            <!-- A separate JVM, because Maven's own runs without the optimising compiler (.mvn/jvm.config) -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
                 <id>bench</id>
                 <phase>verify</phase>
                 <goals>
-                  <goal>java</goal>
+                  <goal>run</goal>
                 </goals>
                 <configuration>
-                  <mainClass>io.reprise.broker.it.bench.BrokerBenchmark</mainClass>
-                  <classpathScope>test</classpathScope>
-                  <cleanupDaemonThreads>false</cleanupDaemonThreads>
-                  <systemProperties>
-                    <systemProperty>
-                      <key>slf4j.internal.verbosity</key>
-                      <value>ERROR</value>
-                    </systemProperty>
-                    <systemProperty>
-                      <key>reprise.wildfly.home</key>
-                      <value>${reprise.wildfly.home}</value>
-                    </systemProperty>
-                    <systemProperty>
-                      <key>reprise.ear</key>
-                      <value>${reprise.ear}</value>
-                    </systemProperty>
-                    <systemProperty>
-                      <key>bench.folder</key>
-                      <value>${project.build.directory}/bench</value>
-                    </systemProperty>
-                  </systemProperties>
+                  <target>
+                    <java classname="io.reprise.broker.it.bench.BrokerBenchmark" classpathref="maven.test.classpath"
+                          fork="true" failonerror="true" dir="${session.executionRootDirectory}">
+                      <syspropertyset>
+                        <propertyref prefix="bench."/>
+                        <propertyref prefix="reprise."/>
+                      </syspropertyset>
+                      <sysproperty key="slf4j.internal.verbosity" value="ERROR"/>
+                      <sysproperty key="bench.folder" value="${project.build.directory}/bench"/>
+                    </java>
+                  </target>
                 </configuration>
               </execution>
             </executions>

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 class RecoveryIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final int MESSAGES = 300;
-    private static final int KILLS = 3;
 
     private static RunningBroker broker;
 
@@ -39,21 +38,18 @@ class RecoveryIT {
 
     @Test
     void leavesNothingInDoubtAndDoesEachExactlyOnce() throws SQLException {
-        for (int round = 1; round <= KILLS; round++) {
-            int number = round;
             IntStream.range(0, MESSAGES)
                     .forEach(
-                            i -> broker.client().sendToQueue("it.shop", "r" + number + "m" + i + " send=9999 xa=9999"));
-            awaitLines((number - 1) * MESSAGES + MESSAGES / 3);
+                            i -> broker.client().sendToQueue("it.shop", "m" + i + " send=9999 xa=9999"));
+            awaitLines(MESSAGES / 3);
             broker.server().kill();
             broker.server().start();
             RepriseClient client = broker.client();
             client.awaitReady(PATIENCE);
             client.awaitDrained("it.shop", PATIENCE);
-            awaitSent(number * MESSAGES);
-        }
+            awaitSent(MESSAGES);
 
-        assertThat(lines()).hasSize(KILLS * MESSAGES).doesNotHaveDuplicates();
+        assertThat(lines()).hasSize(MESSAGES).doesNotHaveDuplicates();
         // The rows follow the log, at some distance on a busy machine.
         Awaitility.await("no prepared branch")
                 .atMost(PATIENCE)

@@ -1,5 +1,6 @@
 package io.reprise.broker.it.campaign;
 
+import io.reprise.broker.model.testing.Seeds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -70,7 +71,7 @@ public final class Campaign {
 
     /** The random seed of this run. */
     public static long seed() {
-        return Long.getLong("reprise.seed", 1);
+        return Seeds.seed();
     }
 
     /** A number of messages up to the limit, small ones as probable as large ones. */

@@ -46,7 +46,7 @@ class OutageErrorsIT {
 
     private static final String UNKNOWN = ErrorCode.OUTCOME_UNKNOWN.slug();
 
-    /** Some wait for half a minute before they are told. */
+    /** Some wait for the publish time-out before they are told. */
     private static final Executor EACH_ITS_OWN = task -> new Thread(task, "asks").start();
 
     private static OwnServer own;

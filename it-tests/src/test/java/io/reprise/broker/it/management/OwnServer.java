@@ -44,6 +44,7 @@ final class OwnServer implements AutoCloseable {
                 .withDatabase(database)
                 .withProperty("reprise.web.push.allowedTargets", "127.0.0.1")
                 .withProperty("reprise.engine.leastMarkAge", "0")
+                .withProperty("reprise.engine.publishTimeout", "10000")
                 .withUser(ADMIN));
         OwnServer own = new OwnServer(database, server);
         boolean started = false;

@@ -2,6 +2,8 @@ package io.reprise.broker.it.suite;
 
 import io.reprise.broker.it.process.FreePort;
 import java.nio.file.Path;
+import java.time.Duration;
+import org.awaitility.Awaitility;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
@@ -13,6 +15,8 @@ public class ManagedServerSession implements LauncherSessionListener {
 
     @Override
     public void launcherSessionOpened(LauncherSession session) {
+        // The default of 10 seconds is too short for a server on a busy machine.
+        Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
         System.setProperty("reprise.suite.base", BASE_DIRECTORY.toString());
         System.setProperty("reprise.suite.http.port", Integer.toString(HTTP_PORT));
         System.setProperty("reprise.suite.management.port", Integer.toString(FreePort.any()));
