@@ -16,6 +16,9 @@ final class StreamCheck {
     private int snapshots;
     private int recovered;
 
+    /** Reported discards that no gap has used up yet. The broker reports them per stream, not per subject. */
+    private long discards;
+
     /** How far it is on a subject. */
     private static final class State {
         private long epoch;
@@ -33,6 +36,7 @@ final class StreamCheck {
     /** It connects again: with what it has, or anew. */
     void connects(boolean toRecover) {
         recovers = toRecover;
+        discards = 0;
         if (toRecover) {
             subjects.values().forEach(state -> state.isContinuous = false);
         } else {
@@ -83,13 +87,11 @@ final class StreamCheck {
                 require(known == null || number > state.number, "older than " + state.number + ": " + message);
                 if (guaranteed) {
                     follows(known, state, epoch, seq, message);
-                } else {
-                    long lost = message.containsKey("discarded_before")
-                            ? message.getJsonNumber("discarded_before").longValue()
-                            : 0;
-                    require(
-                            !state.isContinuous || number == state.number + 1 || lost > 0,
-                            "lost without a word after " + state.number + ": " + message);
+                }
+                discards += message.getInt("discarded_before", 0);
+                if (state.isContinuous) {
+                    discards -= number - state.number - 1;
+                    require(discards >= 0, "unreported loss after " + state.number + ": " + message);
                 }
                 state.isContinuous = true;
             }
