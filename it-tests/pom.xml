@@ -26,6 +26,7 @@
     <campaign.subjectMessages>400</campaign.subjectMessages>
     <campaign.mutations>3000</campaign.mutations>
     <campaign.queues>300</campaign.queues>
+    <campaign.readers>5</campaign.readers>
     <bench.assertTimes>false</bench.assertTimes>
     <!-- With several forks each class is a separate JUnit run, and Arquillian would start a server for each -->
     <it.forks>1</it.forks>
@@ -252,6 +253,7 @@
             <campaign.subjectMessages>${campaign.subjectMessages}</campaign.subjectMessages>
             <campaign.mutations>${campaign.mutations}</campaign.mutations>
             <campaign.queues>${campaign.queues}</campaign.queues>
+            <campaign.readers>${campaign.readers}</campaign.readers>
           </systemPropertyVariables>
         </configuration>
         <executions>
@@ -287,6 +289,7 @@
         <campaign.subjectMessages>40000</campaign.subjectMessages>
         <campaign.mutations>50000</campaign.mutations>
         <campaign.queues>10000</campaign.queues>
+        <campaign.readers>50</campaign.readers>
       </properties>
     </profile>
     <profile>

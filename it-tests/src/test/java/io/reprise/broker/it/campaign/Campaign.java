@@ -54,6 +54,11 @@ public final class Campaign {
         return Integer.getInteger("campaign.seamStarts", 12);
     }
 
+    /** Live subscribers that each read 9 MB beside a stalled one. */
+    public static int readers() {
+        return Integer.getInteger("campaign.readers", 5);
+    }
+
     /** Queues of a long list. */
     public static int queues() {
         return Integer.getInteger("campaign.queues", 300);

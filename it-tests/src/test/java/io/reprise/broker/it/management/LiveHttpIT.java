@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.campaign.Campaign;
 import io.reprise.broker.it.suite.LiveStream;
 import io.reprise.broker.it.suite.LiveStream.Event;
 import jakarta.json.JsonObject;
@@ -253,13 +254,13 @@ class LiveHttpIT extends ManagementSuite {
     }
 
     @Test
-    void leavesFiftyReadersAloneAndEndsTheOneThatDoesNotRead() throws Exception {
+    void leavesReadersAloneAndEndsTheOneThatDoesNotRead() throws Exception {
         int count = 450;
         String padding = "x".repeat(20_000);
         int endedBefore = figure("slowSubscribersEnded");
         List<LiveStream> readers = new ArrayList<>();
         try (Socket stalled = subscribeAndNeverRead("/it/stalled")) {
-            for (int i = 0; i < 50; i++) {
+            for (int i = 0; i < Campaign.readers(); i++) {
                 readers.add(stream("subject=/it/stalled"));
             }
             for (int i = 0; i < count; i++) {
