@@ -114,6 +114,7 @@ class OddAnswersTest extends PushStage {
             queue.put(text("two"));
 
             eventually(() -> settled().size() >= 2);
+            pushing.stop();
             assertThat(settled()).doesNotContain("accepted 2");
         }
     }

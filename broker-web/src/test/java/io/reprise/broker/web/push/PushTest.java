@@ -135,6 +135,7 @@ class PushTest extends PushStage {
 
             eventually(() -> queue.events().contains("failed 1"));
             assertThat(figures(CONSUMER).lastFailureReason()).startsWith("no answer: ");
+            pushing.stop();
         }
     }
 

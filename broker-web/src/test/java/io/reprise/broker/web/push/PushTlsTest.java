@@ -126,6 +126,7 @@ class PushTlsTest extends PushStage {
             start("127.0.0.1");
 
             eventually(() -> queue.events().contains("failed 1"));
+            pushing.stop();
             assertThat(target.requests()).isEmpty();
         }
     }
