@@ -14,6 +14,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.FlowView;
 import io.reprise.broker.model.message.Message;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Who gets which message of one endpoint next: what of its backlog is free, what is in flight to whom, who waits. Nothing here is durable;
@@ -213,6 +214,20 @@ public final class EndpointDispatch {
                             : monitor.flows().active(config().settings()),
                     monitor.counters().copy());
         }
+    }
+
+    /** Returns the id of the oldest message that keeps failing, unless a delivery limit applies. */
+    public Optional<Long> failingWithoutLimit() {
+        synchronized (monitor) {
+            return monitor.places().oldestOftenFailed().filter(msgId -> hasNoDeliveryLimit());
+        }
+    }
+
+    private boolean hasNoDeliveryLimit() {
+        List<EngineFlow> flows = monitor.flows().all();
+        return flows.isEmpty()
+                ? config().settings().maxRedelivery() == 0
+                : flows.stream().anyMatch(flow -> flow.policy().maxDeliveries() == 0);
     }
 
     /** How many messages are held here. */

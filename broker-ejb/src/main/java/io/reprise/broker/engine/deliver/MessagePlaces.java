@@ -2,11 +2,14 @@ package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.MessageState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 
 /**
@@ -21,6 +24,7 @@ final class MessagePlaces {
     private final Delays delays = new Delays();
     private final OutOfReach outOfReach = new OutOfReach();
     private final Map<Long, Integer> attempts = new HashMap<>();
+    private final TreeSet<Long> oftenFailed = new TreeSet<>();
     /** When replayed copies expire; of those that do. */
     private final Map<Long, Long> expirations = new HashMap<>(0);
 
@@ -58,7 +62,7 @@ final class MessagePlaces {
     void load(EndpointState state, int lane, long msgId, boolean undecided, long nowMillis) {
         int soFar = undecided ? state.attempts(msgId) : Math.max(state.attempts(msgId), state.presented(msgId));
         if (soFar > 0) {
-            attempts.put(msgId, soFar);
+            seen(msgId, soFar);
         }
         long expirationMillis = state.expirationMillis(msgId);
         if (expirationMillis != 0) {
@@ -88,7 +92,9 @@ final class MessagePlaces {
         }
         boolean taken = drop(msgId) || outOfReach.forget(msgId) || buffers.take(msgId) || delays.remove(msgId);
         free.forget(msgId, taken);
-        attempts.remove(msgId);
+        if (attempts.remove(msgId) != null) {
+            oftenFailed.remove(msgId);
+        }
         expirations.remove(msgId);
         assert facts.holds(msgId, end);
     }
@@ -97,20 +103,27 @@ final class MessagePlaces {
     void failed(long msgId, int attemptsNow, long notBeforeMillis, long nowMillis) {
         if (claims.isHeld(msgId)) {
             // What an earlier core's end counts: a session was quicker to take it than the log to say so.
-            attempts.merge(msgId, attemptsNow, Math::max);
+            seen(msgId, attemptsNow);
         } else if (drop(msgId) || outOfReach.decided(msgId)) {
-            attempts.merge(msgId, attemptsNow, Math::max);
+            seen(msgId, attemptsNow);
             offer(msgId, notBeforeMillis, nowMillis);
         } else if (free.contains(msgId) || buffers.contains(msgId)) {
             // It came back from before a replay, and only now its consumer lets go of it.
-            attempts.merge(msgId, attemptsNow, Math::max);
+            seen(msgId, attemptsNow);
         }
         assert facts.holds(msgId, fact(msgId));
     }
 
     /** So many deliveries were made of it before. */
     void seen(long msgId, int deliveries) {
-        attempts.merge(msgId, deliveries, Math::max);
+        if (attempts.merge(msgId, deliveries, Math::max) >= EndpointSettings.STANDARD_DELIVERIES) {
+            oftenFailed.add(msgId);
+        }
+    }
+
+    /** Returns the oldest message that has failed as often as a standard queue would allow. */
+    Optional<Long> oldestOftenFailed() {
+        return oftenFailed.isEmpty() ? Optional.empty() : Optional.of(oftenFailed.first());
     }
 
     /** Nobody has seen its delivery. */

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Looks for what fills up in a VPN, and for what is held (spec 5.6). One thread at a time. */
+/** Looks for what fills up in a VPN, and for messages that are held or keep failing. One thread at a time. */
 final class SpoolAlarms {
     private static final QuotaLine DEAD_MESSAGE_QUEUE = new QuotaLine(80, 75);
     private static final QuotaLine SPOOL = new QuotaLine(90, 85);
@@ -37,6 +37,7 @@ final class SpoolAlarms {
     void look(VpnCore core) {
         Set<Long> deadMessageQueues = deadMessageQueues(core);
         Map<String, String> held = new TreeMap<>();
+        Map<String, String> failing = new TreeMap<>();
         Map<String, String> filling = new TreeMap<>();
         Map<String, String> deadFilling = new TreeMap<>();
         for (EndpointConfig endpoint : core.directory().all()) {
@@ -48,6 +49,11 @@ final class SpoolAlarms {
             if (count > 0) {
                 held.put(endpoint.label(), count + " messages are held");
             }
+            dispatch.failingWithoutLimit()
+                    .ifPresent(msgId -> failing.put(
+                            endpoint.label(),
+                            "Message " + msgId + " has failed " + dispatch.attempts(msgId)
+                                    + " times; set maxRedelivery to dead-letter it"));
             if (deadMessageQueues.contains(endpoint.id())) {
                 look(AlarmCode.DEAD_MESSAGE_QUEUE_FILLING, DEAD_MESSAGE_QUEUE, endpoint, dispatch, deadFilling);
             } else {
@@ -55,6 +61,7 @@ final class SpoolAlarms {
             }
         }
         set(AlarmCode.MESSAGES_HELD, held);
+        set(AlarmCode.REDELIVERY_UNBOUNDED, failing);
         set(AlarmCode.ENDPOINT_FILLING, filling);
         set(AlarmCode.DEAD_MESSAGE_QUEUE_FILLING, deadFilling);
         set(AlarmCode.VPN_SPOOL_FILLING, vpnSpool(core));

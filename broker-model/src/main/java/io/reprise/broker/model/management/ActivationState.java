@@ -11,16 +11,19 @@ public enum ActivationState {
     RUNNING,
     /** Takes nothing: after failures, or by an administrator. It is not bound, so that another consumer may take over. */
     PAUSED,
-    /** Looks for its endpoint no more: {@code setupAttempts} is used up, or the replay it wants was refused. */
+    /** Looks for its endpoint no more: {@code setupAttempts} is used up, its replay was refused, or its settings are invalid. */
     GIVEN_UP,
     /** Deactivated. */
-    STOPPED;
+    STOPPED,
+    /** Bound, but receives nothing; usually another consumer is the active one on an exclusive endpoint. */
+    STANDBY;
 
     /** Where it may go from here. */
     public Set<ActivationState> next() {
         return switch (this) {
             case WAITING -> EnumSet.of(RUNNING, PAUSED, GIVEN_UP, STOPPED);
-            case RUNNING -> EnumSet.of(WAITING, PAUSED, STOPPED);
+            case RUNNING -> EnumSet.of(WAITING, PAUSED, STOPPED, STANDBY);
+            case STANDBY -> EnumSet.of(WAITING, RUNNING, PAUSED, STOPPED);
             case PAUSED -> EnumSet.of(WAITING, PAUSED, STOPPED);
             case GIVEN_UP -> EnumSet.of(WAITING, PAUSED, STOPPED);
             case STOPPED -> EnumSet.noneOf(ActivationState.class);

@@ -106,7 +106,22 @@ public enum AlarmCode {
             "An XA transaction has been in doubt for more than ten minutes.",
             "Make sure that its transaction manager is running recovery. In WildFly, use "
                     + "`/subsystem=transactions/log-store=log-store:probe`. Its messages stay locked and count "
-                    + "towards quotas.");
+                    + "towards quotas."),
+    /** Of an activation. */
+    ACTIVATION_INVALID(
+            "activation",
+            "A message-driven bean is deployed but receives nothing, because its activation properties are invalid.",
+            "Correct the properties that the detail names, and redeploy the application."),
+    /** Of an activation. */
+    DESTINATION_SPLIT(
+            "activation",
+            "A bean consumes a destination from Reprise, while senders can still reach that destination on Artemis.",
+            "The detail names each route to Artemis and its fix: replace mode, another connection factory, a bridge, or leaving the bean on Artemis."),
+    /** Of an endpoint. */
+    REDELIVERY_UNBOUNDED(
+            "endpoint",
+            "A message has failed 10 or more times, and no limit will end its redelivery.",
+            "Fix the consumer, delete the message, or set `maxRedelivery` on the endpoint or bean so that the message is dead-lettered.");
 
     private final String of;
     private final String text;

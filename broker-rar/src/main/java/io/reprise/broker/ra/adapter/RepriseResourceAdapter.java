@@ -3,6 +3,7 @@ package io.reprise.broker.ra.adapter;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.vpn.BrokerLocator;
+import io.reprise.broker.ra.artemis.ArtemisServer;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterEnvironments;
 import io.reprise.broker.ra.environment.ContainerWorks;
@@ -10,6 +11,7 @@ import io.reprise.broker.ra.environment.EngineAccess;
 import io.reprise.broker.ra.environment.ServerNaming;
 import io.reprise.broker.ra.environment.ServerTransactions;
 import io.reprise.broker.ra.environment.ShortTasks;
+import io.reprise.broker.ra.inbound.ActivationWatch;
 import io.reprise.broker.ra.inbound.InboundDelivery;
 import io.reprise.broker.ra.inbound.RepriseActivationSpec;
 import jakarta.resource.NotSupportedException;
@@ -41,7 +43,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
     private @Nullable Running running;
 
     /** What there is between start and stop. */
-    private record Running(ContainerWorks works, AdapterEnvironment environment, InboundDelivery inbound) {}
+    private record Running(ContainerWorks works, AdapterEnvironment environment, InboundDelivery inbound, ActivationWatch watch) {}
 
     @Override
     public synchronized void start(BootstrapContext context) throws ResourceAdapterInternalException {
@@ -52,7 +54,8 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
             ServerTransactions transactions = ServerTransactions.of(context.getTransactionSynchronizationRegistry());
             AdapterEnvironment environment =
                     new AdapterEnvironment(engine, works, transactions, new ShortTasks(works), InstantSource.system());
-            running = new Running(works, environment, new InboundDelivery(environment, ServerNaming::lookup));
+            InboundDelivery inbound = new InboundDelivery(environment, ServerNaming::lookup);
+            running = new Running(works, environment, inbound, new ActivationWatch(inbound, works, ArtemisServer::snapshot));
             engine.open();
         } catch (UnavailableException e) {
             throw new ResourceAdapterInternalException("the server gives no timer", e);
@@ -82,7 +85,9 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
             throw new NotSupportedException("activation spec " + spec.getClass().getName() + ", allowed: "
                     + RepriseActivationSpec.class.getName());
         }
-        required().inbound().activate(factory, ours);
+        Running now = required();
+        now.inbound().activateOrReport(factory, ours);
+        now.watch().restart();
     }
 
     @Override

@@ -1,14 +1,18 @@
 package io.reprise.broker.ra.artemis;
 
+import io.reprise.broker.ra.artemis.ArtemisSnapshot.Destination;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.management.ManagementFactory;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.management.JMException;
-import javax.management.MBeanServer;
 import javax.management.ObjectName;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads WildFly's messaging subsystem through JMX, so that the adapter links against no WildFly or Artemis class. Results are empty
@@ -16,32 +20,86 @@ import javax.management.ObjectName;
  */
 public final class ArtemisServer {
     private static final Logger LOG = System.getLogger(ArtemisServer.class.getName());
-    private static final List<String> SCOPES = List.of("", "deployment=*,", "deployment=*,subdeployment=*,");
+    private static final String SERVER = "";
+    private static final String[] DEPLOYMENTS = {"deployment=*,", "deployment=*,subdeployment=*,"};
 
-    private final Supplier<MBeanServer> mbeans;
+    /** The names that the Reprise scripts give to Artemis's factories, and those for remote clients. */
+    private static final List<String> INTENTIONAL_FACTORIES =
+            List.of("ArtemisXA", "ArtemisConnectionFactory", "reprise-bridge/", "jboss/exported/");
 
-    public ArtemisServer(Supplier<MBeanServer> mbeans) {
-        this.mbeans = mbeans;
-    }
-
-    /** Returns the subsystem of the server in this JVM. */
-    public static ArtemisServer local() {
-        return new ArtemisServer(ManagementFactory::getPlatformMBeanServer);
-    }
+    private ArtemisServer() {}
 
     /** Whether the server or a deployment declares this queue. The name has no prefix. */
-    public boolean hasQueue(String name) {
-        return destinations("jms-queue", name).findAny().isPresent();
+    public static boolean hasQueue(String name) {
+        return everywhere("server=*,jms-queue").anyMatch(queue -> destinationName(queue, "jms-queue").equals(name));
     }
 
-    /** Whether the server or a deployment declares this topic. The name has no prefix. */
-    public boolean hasTopic(String name) {
-        return destinations("jms-topic", name).findAny().isPresent();
+    public static ArtemisSnapshot snapshot() {
+        Set<String> bridged = resources("jms-bridge", SERVER)
+                .filter(bridge -> Boolean.TRUE.equals(attribute(bridge, "started")))
+                .filter(bridge -> !Boolean.TRUE.equals(attribute(bridge, "paused")))
+                .map(bridge -> relative(String.valueOf(attribute(bridge, "sourceDestination"))))
+                .collect(Collectors.toSet());
+        return new ArtemisSnapshot(
+                destinations("jms-queue", bridged),
+                destinations("jms-topic", bridged),
+                serverFactories(),
+                resources("server=*,pooled-connection-factory", DEPLOYMENTS)
+                        .map(factory -> key(factory, "deployment"))
+                        .distinct()
+                        .sorted()
+                        .toList());
     }
 
-    private Stream<ObjectName> destinations(String type, String name) {
-        return resources("server=*," + type)
-                .filter(resource -> ArtemisNames.withoutPrefix(key(resource, type)).equals(name));
+    private static List<String> serverFactories() {
+        return Stream.of("server=*,pooled-connection-factory", "server=*,connection-factory")
+                .flatMap(type -> resources(type, SERVER))
+                .flatMap(ArtemisServer::entries)
+                .filter(name -> INTENTIONAL_FACTORIES.stream().noneMatch(relative(name)::startsWith))
+                .sorted()
+                .toList();
+    }
+
+    private static Map<String, Destination> destinations(String type, Set<String> bridged) {
+        Map<String, Destination> found = new HashMap<>();
+        String external = "external-" + type;
+        everywhere(external).forEach(resource ->
+                found.put(destinationName(resource, external), new Destination(true, 0, isAmong(resource, bridged))));
+        everywhere("server=*," + type).forEach(resource -> {
+            long messages = type.equals("jms-queue") && attribute(resource, "messageCount") instanceof Number count ? count.longValue() : 0;
+            found.put(destinationName(resource, type), new Destination(false, messages, isAmong(resource, bridged)));
+        });
+        return found;
+    }
+
+    private static boolean isAmong(ObjectName resource, Set<String> jndiNames) {
+        return !jndiNames.isEmpty() && entries(resource).map(ArtemisServer::relative).anyMatch(jndiNames::contains);
+    }
+
+    private static Stream<String> entries(ObjectName resource) {
+        return attribute(resource, "entries") instanceof String[] names ? Stream.of(names) : Stream.empty();
+    }
+
+    /** WildFly treats {@code java:/a}, {@code /a} and {@code a} as one name. */
+    private static String relative(String jndiName) {
+        return jndiName.replaceFirst("^(java:)?/?", "");
+    }
+
+    private static String destinationName(ObjectName resource, String type) {
+        return ArtemisNames.withoutPrefix(key(resource, type));
+    }
+
+    private static @Nullable Object attribute(ObjectName resource, String name) {
+        try {
+            return ManagementFactory.getPlatformMBeanServer().getAttribute(resource, name);
+        } catch (JMException | RuntimeException e) {
+            LOG.log(Level.DEBUG, "Cannot read " + name + " of " + resource, e);
+            return null;
+        }
+    }
+
+    private static Stream<ObjectName> everywhere(String type) {
+        return Stream.concat(resources(type, SERVER), resources(type, DEPLOYMENTS));
     }
 
     private static String key(ObjectName resource, String key) {
@@ -50,13 +108,13 @@ public final class ArtemisServer {
     }
 
     /** Each pattern lists all keys; with an open-ended one WildFly would walk its whole model. */
-    private Stream<ObjectName> resources(String type) {
-        return SCOPES.stream().flatMap(scope -> query("jboss.as:" + scope + "subsystem=messaging-activemq," + type + "=*"));
+    private static Stream<ObjectName> resources(String type, String... scopes) {
+        return Stream.of(scopes).flatMap(scope -> query("jboss.as:" + scope + "subsystem=messaging-activemq," + type + "=*"));
     }
 
-    private Stream<ObjectName> query(String pattern) {
+    private static Stream<ObjectName> query(String pattern) {
         try {
-            return mbeans.get().queryNames(new ObjectName(pattern), null).stream();
+            return ManagementFactory.getPlatformMBeanServer().queryNames(new ObjectName(pattern), null).stream();
         } catch (JMException | RuntimeException e) {
             LOG.log(Level.DEBUG, "Cannot query " + pattern, e);
             return Stream.empty();

@@ -73,6 +73,7 @@ final class ActivationParser {
 
     static ActivationSettings parse(Map<String, String> properties) throws InvalidPropertyException {
         GivenProperties given = new GivenProperties(properties);
+        ArtemisSettings.tolerate(given);
         ActivationSettings settings = new ActivationParser(given).settings();
         if (!given.problems().isEmpty()) {
             throw new InvalidPropertyException("activation properties: " + String.join("; ", given.problems()));
@@ -84,7 +85,7 @@ final class ActivationParser {
         ActivationSettings.Flow flow = flow();
         int sessions = flow.live().isPresent() ? 1 : DEFAULT_SESSIONS;
         return new ActivationSettings(
-                identity(), destination(), subscription(), flow, delivery(sessions), pause(), setup(), given.remarks());
+                identity(), destination(), subscription(), endpoint(), flow, delivery(sessions), pause(), setup(), given.remarks());
     }
 
     private ActivationSettings.Identity identity() {
@@ -92,7 +93,8 @@ final class ActivationParser {
                 given.parsed(VPN, VpnName::of).map(VpnName::text).orElse(null),
                 given.text(CLIENT_ID).orElse(""),
                 given.text(CONNECTION_FACTORY_LOOKUP).orElse(""),
-                login());
+                login(),
+                ArtemisSettings.remoteProperty(given));
     }
 
     private Login login() {
@@ -114,12 +116,6 @@ final class ActivationParser {
         if (plain.isEmpty() && lookup.isEmpty()) {
             given.problem(DESTINATION, "", "missing; allowed: this or " + DESTINATION_LOOKUP.key());
         }
-        if (!plain.isEmpty() && !lookup.isEmpty() && !plain.equals(lookup)) {
-            given.contradiction(DESTINATION_LOOKUP, DESTINATION, "one of them");
-        }
-        if (!lookup.isEmpty() && !lookedUp) {
-            given.contradiction(DESTINATION_LOOKUP, USE_JNDI, "a name that is looked up, or none");
-        }
         return new ActivationSettings.Destination(lookup.isEmpty() ? plain : lookup, kind(), lookedUp);
     }
 
@@ -130,17 +126,18 @@ final class ActivationParser {
     private ActivationSettings.Subscription subscription() {
         boolean durable = given.oneOf(SUBSCRIPTION_DURABILITY, DURABLE).orElse(false);
         boolean shared = given.flag(SHARE_SUBSCRIPTIONS, false);
-        boolean named = given.text(SUBSCRIPTION_NAME).isPresent();
-        if (durable && !named) {
-            given.contradiction(SUBSCRIPTION_NAME, SUBSCRIPTION_DURABILITY, "a durable subscription has a name");
-        }
-        if (shared && !named) {
-            given.contradiction(SUBSCRIPTION_NAME, SHARE_SUBSCRIPTIONS, "a shared subscription has a name");
-        }
         List<TopicFilter> filters =
                 given.parsed(SUBSCRIPTIONS, ActivationParser::filters).orElse(List.of());
         String name = durable || shared ? given.text(SUBSCRIPTION_NAME).orElse("") : "";
         return new ActivationSettings.Subscription(durable, name, shared, filters, given.flag(AUTO_CREATE, false));
+    }
+
+    private ActivationSettings.Endpoint endpoint() {
+        Optional<String> deadMessageQueue = given.text(DLQ_JNDI_NAME);
+        return new ActivationSettings.Endpoint(
+                given.attribute(ACCESS_TYPE, EndpointAttributes.ACCESS_TYPE),
+                given.flag(USE_DLQ, deadMessageQueue.isPresent()),
+                deadMessageQueue);
     }
 
     private static List<TopicFilter> filters(String text) {
@@ -155,7 +152,8 @@ final class ActivationParser {
     private ActivationSettings.Flow flow() {
         RedeliveryOverride redelivery = new RedeliveryOverride(
                 given.attribute(MAX_REDELIVERY, EndpointAttributes.MAX_REDELIVERY)
-                        .map(Math::toIntExact),
+                        .map(Math::toIntExact)
+                        .or(() -> given.parsed(DLQ_MAX_RESENT, count -> Integer.parseInt(count) + 1)),
                 given.attribute(REDELIVERY_DELAY_ENABLED, EndpointAttributes.REDELIVERY_DELAY_ENABLED),
                 given.attribute(
                         REDELIVERY_DELAY_INITIAL_INTERVAL, EndpointAttributes.REDELIVERY_DELAY_INITIAL_INTERVAL),

@@ -20,7 +20,7 @@ public enum ActivationProperty {
             "text",
             "",
             "A bound `jakarta.jms` Queue or Topic by its JNDI name; otherwise the text after the last `/` is the name."),
-    DESTINATION_LOOKUP("destinationLookup", "text", "", "The same; the standard name for a JNDI name."),
+    DESTINATION_LOOKUP("destinationLookup", "text", "", "The same; the standard name for a JNDI name. It wins over `destination`."),
     DESTINATION_TYPE(
             "destinationType",
             "`jakarta.jms.Queue`, `jakarta.jms.Topic`, `javax.jms.Queue`, `javax.jms.Topic`, `Queue`, `Topic`",
@@ -91,7 +91,26 @@ public enum ActivationProperty {
             "autoCreate",
             "`true`, `false`",
             "false",
-            "Whether a missing queue is created, switched on, respecting times to live."),
+            "Whether a missing queue is created, switched on, respecting times to live. A queue that is declared in the server"
+                    + " is created without this, with the Jakarta Messaging defaults."),
+    ACCESS_TYPE(
+            EndpointAttributes.ACCESS_TYPE,
+            "Sets the access type of the bean's queue or durable subscription. Changing it requires the rights of the endpoint's owner."),
+    USE_DLQ(
+            "useDLQ",
+            "`true`, `false`",
+            "true with `DLQMaxResent` or `DLQJNDIName`",
+            "`true` dead-letters a message after 10 deliveries if nothing else sets a limit. `false` leaves it to the endpoint."),
+    DLQ_MAX_RESENT(
+            "DLQMaxResent",
+            "0–255",
+            "",
+            "Redeliveries before a message is dead-lettered. `maxRedelivery` wins over it."),
+    DLQ_JNDI_NAME(
+            "DLQJNDIName",
+            "a queue, named as in `destination`",
+            "the endpoint's",
+            "Sets `deadMsgQueue` of the bean's queue or durable subscription. Changing it requires the rights of the endpoint's owner."),
     TRANSACTION_TIMEOUT(
             "transactionTimeout",
             "seconds, or ISO 8601 as `PT30S`; 0 is the server's default",
@@ -180,10 +199,15 @@ public enum ActivationProperty {
     KEEP_ALIVE("keepAlive", Support.LEGACY),
     MAX_MESSAGES("maxMessages", Support.LEGACY),
     SESSION_TRANSACTED("sessionTransacted", Support.LEGACY),
-    USE_DLQ("useDLQ", Support.LEGACY),
+    DLQ_HANDLER("DLQHandler", Support.LEGACY),
+    DLQ_USER("DLQUser", Support.LEGACY),
+    DLQ_PASSWORD("DLQPassword", Support.LEGACY),
+    DLQ_CLIENT_ID("DLQClientID", Support.LEGACY),
     FORCE_CLEAR_ON_SHUTDOWN("forceClearOnShutdown", Support.LEGACY),
     REDELIVER_UNSPECIFIED("redeliverUnspecified", Support.LEGACY),
     JNDI_PARAMS("jndiParams", Support.LEGACY),
+    CONNECTOR_CLASS_NAME("connectorClassName", Support.LEGACY),
+    CONNECTION_PARAMETERS("connectionParameters", Support.LEGACY),
     REBALANCE_CONNECTIONS("rebalanceConnections", Support.LEGACY);
 
     /** What becomes of a property that is set. */

@@ -1,7 +1,9 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -10,6 +12,7 @@ import io.reprise.broker.ra.jms.DeserializationAllowList;
 import io.reprise.broker.ra.jms.ReplayWish;
 import io.reprise.broker.ra.live.LiveWish;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +22,39 @@ public record ActivationSettings(
         Identity identity,
         Destination destination,
         Subscription subscription,
+        Endpoint endpoint,
         Flow flow,
         Delivery delivery,
         Pause pause,
         Setup setup,
         List<String> remarks) {
+
+    /** Returns the bean's redelivery settings on an endpoint that has, or lacks, its own delivery limit. */
+    RedeliveryOverride redelivery(boolean endpointHasLimit) {
+        RedeliveryOverride own = flow.redelivery();
+        if (endpointHasLimit || !endpoint.deadLettering() || own.maxRedelivery().isPresent()) {
+            return own;
+        }
+        return new RedeliveryOverride(
+                Optional.of(EndpointSettings.STANDARD_DELIVERIES),
+                own.delayEnabled(),
+                own.initialIntervalMillis(),
+                own.maxIntervalMillis(),
+                own.multiplierPercent());
+    }
+
+    /** Returns the remarks, and one more for settings that do not apply to this kind of destination. */
+    List<String> warnings(ResolvedDestination resolved) {
+        List<String> warnings = new ArrayList<>(remarks);
+        if (resolved.kind() == EndpointKind.QUEUE && (subscription.durable() || subscription.shared())) {
+            warnings.add("subscriptionDurability and shareSubscriptions are ignored: the destination is a queue");
+        }
+        if (resolved.source() != ResolvedDestination.Source.ENDPOINT
+                && (endpoint.accessType().isPresent() || endpoint.deadMessageQueue().isPresent())) {
+            warnings.add("accessType and DLQJNDIName are ignored: the subscription is not durable");
+        }
+        return warnings;
+    }
 
     /** The effective values, for the log. */
     String shown() {
@@ -59,8 +90,9 @@ public record ActivationSettings(
      * @param clientId empty if not given
      * @param connectionFactoryLookup empty if not given
      * @param login who it is for the VPN's access rules
+     * @param remoteProperty the property that points at a remote Artemis
      */
-    public record Identity(@Nullable String vpn, String clientId, String connectionFactoryLookup, Login login) {}
+    public record Identity(@Nullable String vpn, String clientId, String connectionFactoryLookup, Login login, Optional<ActivationProperty> remoteProperty) {}
 
     /**
      * What is consumed from.
@@ -82,6 +114,14 @@ public record ActivationSettings(
      */
     public record Subscription(
             boolean durable, String name, boolean shared, List<TopicFilter> filters, boolean autoCreate) {}
+
+    /**
+     * What the bean requires of its endpoint.
+     *
+     * @param deadLettering whether deliveries are limited even if the endpoint sets no limit
+     * @param deadMessageQueue a JNDI name or a plain one
+     */
+    public record Endpoint(Optional<AccessType> accessType, boolean deadLettering, Optional<String> deadMessageQueue) {}
 
     /**
      * What it wants of the endpoint for itself.

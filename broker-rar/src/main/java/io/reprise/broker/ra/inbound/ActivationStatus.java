@@ -10,6 +10,9 @@ import java.time.InstantSource;
 final class ActivationStatus {
     private static final Logger LOG = System.getLogger(ActivationStatus.class.getName());
 
+    private static final String STANDBY_REASON = "Receives nothing: another consumer is active on the exclusive endpoint"
+            + " (set accessType=non-exclusive to share it), others have all partitions, or egress is disabled";
+
     private final String name;
     private final InstantSource clock;
     private ActivationState state = ActivationState.WAITING;
@@ -24,6 +27,20 @@ final class ActivationStatus {
 
     boolean is(ActivationState expected) {
         return state == expected;
+    }
+
+    boolean isBound() {
+        return is(ActivationState.RUNNING) || is(ActivationState.STANDBY);
+    }
+
+    /** Moves a bound activation between running and standby. */
+    void standBy(boolean standby) {
+        if (standby && is(ActivationState.RUNNING)) {
+            move(ActivationState.STANDBY, STANDBY_REASON);
+        } else if (!standby && is(ActivationState.STANDBY)) {
+            move(ActivationState.RUNNING, "");
+            LOG.log(Level.INFO, "{0} is now an active consumer", name);
+        }
     }
 
     ActivationState state() {
@@ -43,7 +60,7 @@ final class ActivationStatus {
         if (!state.next().contains(next)) {
             return false;
         }
-        Level level = next == ActivationState.PAUSED ? Level.WARNING : Level.DEBUG;
+        Level level = next == ActivationState.PAUSED || next == ActivationState.STANDBY ? Level.WARNING : Level.DEBUG;
         LOG.log(level, "{0}: {1} -> {2} {3}", name, state, next, why);
         state = next;
         reason = why;

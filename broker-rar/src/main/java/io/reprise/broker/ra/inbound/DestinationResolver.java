@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
@@ -13,19 +14,28 @@ import io.reprise.broker.ra.jms.ReplayWish;
 import io.reprise.broker.ra.jms.SubscriptionEndpoint;
 import io.reprise.broker.ra.live.LiveWish;
 import io.reprise.broker.ra.outbound.ManagedJmsConnectionFactory;
+import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
 import jakarta.jms.Topic;
 import jakarta.resource.spi.InvalidPropertyException;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import javax.naming.NamingException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds out what an activation's destination is. Runs in {@code endpointActivation} only, where the application's own JNDI names work
- * [WILDFLY.md 12].
- */
+/** Finds out what an activation's destination is. */
 public final class DestinationResolver {
+    /** Replace mode binds these to the default VPN, possibly after a bean is activated. */
+    private static final Set<String> STANDARD_FACTORIES = Set.of(
+            "java:/JmsXA",
+            "java:/ConnectionFactory",
+            "java:jboss/DefaultJMSConnectionFactory",
+            "java:comp/DefaultJMSConnectionFactory");
+
+    private static final Home DEFAULT_HOME = new Home(Broker.DEFAULT_VPN, "");
+
     private final Naming naming;
 
     DestinationResolver(Naming naming) {
@@ -38,7 +48,7 @@ public final class DestinationResolver {
     }
 
     /** A destination by name, of a kind that may not be known. */
-    private record Named(String name, @Nullable EndpointKind kind, Origin origin) {}
+    record Named(String name, @Nullable EndpointKind kind, Origin origin) {}
 
     /** Where an activation is at home. */
     private record Home(String vpnName, String clientId) {}
@@ -58,10 +68,30 @@ public final class DestinationResolver {
         }
     }
 
+    /** Resolves the queue that {@code DLQJNDIName} names. */
+    Named deadMessageQueue(String name) throws InvalidPropertyException {
+        return lookedUp(new ActivationSettings.Destination(name, EndpointKind.QUEUE, true));
+    }
+
+    /** Returns the property by which the bean asks for another broker, if any. */
+    Optional<ActivationProperty> otherBroker(ActivationSettings.Identity identity) {
+        return isForeignFactory(identity.connectionFactoryLookup())
+                ? Optional.of(ActivationProperty.CONNECTION_FACTORY_LOOKUP)
+                : identity.remoteProperty();
+    }
+
+    private boolean isForeignFactory(String name) {
+        try {
+            return !name.isEmpty() && !(naming.lookup(name) instanceof ManagedJmsConnectionFactory);
+        } catch (NamingException e) {
+            return false;
+        }
+    }
+
     /** Properties win over the connection factory, that wins over the default. */
     private Home home(ActivationSettings.Identity identity) throws InvalidPropertyException {
         Home otherwise = identity.connectionFactoryLookup().isEmpty()
-                ? new Home(Broker.DEFAULT_VPN, "")
+                ? DEFAULT_HOME
                 : homeOf(identity.connectionFactoryLookup());
         String vpn = identity.vpn();
         return new Home(
@@ -76,9 +106,15 @@ public final class DestinationResolver {
             if (bound instanceof ManagedJmsConnectionFactory ours) {
                 return new Home(ours.vpnName(), ours.clientId());
             }
+            if (bound instanceof ConnectionFactory) {
+                return DEFAULT_HOME;
+            }
             throw new InvalidPropertyException(problem + "bound to a "
-                    + bound.getClass().getName() + ", allowed: a connection factory of this adapter");
+                    + bound.getClass().getName() + ", allowed: a connection factory");
         } catch (NamingException e) {
+            if (STANDARD_FACTORIES.contains(connectionFactory)) {
+                return DEFAULT_HOME;
+            }
             throw new InvalidPropertyException(problem + "nothing is bound there", e);
         }
     }
@@ -131,9 +167,10 @@ public final class DestinationResolver {
     private static ResolvedDestination queue(Named found, ActivationSettings settings, Home home)
             throws InvalidPropertyException {
         ActivationSettings.Subscription wanted = settings.subscription();
-        refuseOnQueue(wanted.durable(), "subscriptionDurability = 'Durable'");
-        refuseOnQueue(wanted.shared(), "shareSubscriptions = 'true'");
-        refuseOnQueue(settings.flow().live().isPresent(), LiveWish.TOPIC_DELIVERY);
+        if (settings.flow().live().isPresent()) {
+            throw new InvalidPropertyException(
+                    LiveWish.TOPIC_DELIVERY + ": contradicts the destination, which is a queue");
+        }
         return new ResolvedDestination(
                 home.vpnName(),
                 EndpointKind.QUEUE,
@@ -144,12 +181,6 @@ public final class DestinationResolver {
                 found.origin());
     }
 
-    private static void refuseOnQueue(boolean wanted, String what) throws InvalidPropertyException {
-        if (wanted) {
-            throw new InvalidPropertyException(what + ": contradicts the destination, which is a queue");
-        }
-    }
-
     private static ResolvedDestination topic(Named found, ActivationSettings settings, Home home)
             throws InvalidPropertyException {
         ActivationSettings.Subscription wanted = settings.subscription();
@@ -158,6 +189,12 @@ public final class DestinationResolver {
                     "subscriptions: contradicts the destination, which is a topic; allowed: with a queue");
         }
         Source source = source(settings);
+        if (wanted.durable() && wanted.name().isEmpty()) {
+            throw new InvalidPropertyException("subscriptionName is required for a durable subscription");
+        }
+        if (wanted.shared() && settings.endpoint().accessType().equals(Optional.of(AccessType.EXCLUSIVE))) {
+            throw new InvalidPropertyException("accessType = 'exclusive': contradicts shareSubscriptions = 'true'");
+        }
         if (source != Source.ENDPOINT && settings.flow().replay().isPresent()) {
             throw new InvalidPropertyException(ReplayWish.FROM
                     + ": contradicts subscriptionDurability, which is NonDurable: a temporary endpoint has no replay");

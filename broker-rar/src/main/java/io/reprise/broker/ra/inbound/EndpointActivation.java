@@ -8,8 +8,8 @@ import io.reprise.broker.model.management.ActivationState;
 import io.reprise.broker.model.management.ActivationView;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.EventCode;
-import io.reprise.broker.model.management.ManagedActivation;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.ra.artemis.ArtemisSnapshot;
 import io.reprise.broker.ra.environment.AdapterCommons;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterHealth;
@@ -17,6 +17,7 @@ import io.reprise.broker.ra.environment.Works;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Set;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * stops. A new one is made for each {@code endpointActivation}, also with the same objects after suspend or stop-delivery [WILDFLY.md
  * 11]. Thread-safe.
  */
-public final class EndpointActivation implements ManagedActivation {
+public final class EndpointActivation implements Activation {
     private static final Logger LOG = System.getLogger(EndpointActivation.class.getName());
     private static final Set<AlarmCode> ALARMS = EnumSet.of(AlarmCode.ACTIVATION_PAUSED, AlarmCode.ACTIVATION_UNBOUND);
 
@@ -65,6 +66,7 @@ public final class EndpointActivation implements ManagedActivation {
     }
 
     /** Begins; does not wait for anything. */
+    @Override
     public void start() {
         environment.engine().whenThere(there -> {
             synchronized (this) {
@@ -80,6 +82,7 @@ public final class EndpointActivation implements ManagedActivation {
     }
 
     /** No new presentation; waits for running deliveries, at most {@code stopTimeout}. A second call does nothing. */
+    @Override
     public void stop() {
         FlowDelivery stopping;
         AdapterCommons told;
@@ -99,6 +102,7 @@ public final class EndpointActivation implements ManagedActivation {
         if (told != null) {
             told.activations().leave(listedAs);
             clearAlarms();
+            told.alarms().clear(AlarmCode.DESTINATION_SPLIT, vpn(), name, environment.clock().instant());
             told.health().deactivated(name);
         }
         LOG.log(Level.INFO, "{0} is deactivated", name);
@@ -135,7 +139,7 @@ public final class EndpointActivation implements ManagedActivation {
         Duration interval = settings.pause().interval();
         String why = tally.streak().length() + " deliveries in a row failed; "
                 + (interval.isZero() ? "an administrator must resume it" : "it resumes after " + interval);
-        if (pause(EnumSet.of(ActivationState.RUNNING), why, interval)) {
+        if (pause(EnumSet.of(ActivationState.RUNNING, ActivationState.STANDBY), why, interval)) {
             health().troubled(name, "paused: " + why);
             tellPaused(why);
             there().alarms()
@@ -236,6 +240,7 @@ public final class EndpointActivation implements ManagedActivation {
     public ActivationView view(String listed) {
         ResolvedDestination there = endpoint.destination();
         synchronized (this) {
+            refreshStandby();
             return new ActivationView(
                     listed,
                     there.vpnName(),
@@ -306,6 +311,46 @@ public final class EndpointActivation implements ManagedActivation {
                 name,
                 endpoint.destination(),
                 settings.delivery().maxSession());
+        refreshStandby();
+    }
+
+    private synchronized void refreshStandby() {
+        if (delivery != null) {
+            status.standBy(delivery.standsBy());
+        }
+    }
+
+    @Override
+    public void check(ArtemisSnapshot artemis) {
+        refreshStandby();
+        if (endpoint.isGuessWrong()) {
+            rebind();
+        }
+        reportSplit(DestinationSplit.describe(endpoint.destination(), endpoint.otherBroker(), artemis));
+    }
+
+    private void rebind() {
+        FlowDelivery stopping;
+        synchronized (this) {
+            stopping = delivery;
+            if (stopping == null || binding || !status.isBound()) {
+                return;
+            }
+            status.move(ActivationState.WAITING, "Its JNDI name is now bound to another destination");
+        }
+        stopping.stop();
+    }
+
+    private synchronized void reportSplit(String detail) {
+        if (commons == null || status.is(ActivationState.STOPPED)) {
+            return;
+        }
+        Instant now = environment.clock().instant();
+        if (detail.isEmpty()) {
+            there().alarms().clear(AlarmCode.DESTINATION_SPLIT, vpn(), name, now);
+        } else {
+            there().alarms().raise(AlarmCode.DESTINATION_SPLIT, vpn(), name, detail, now);
+        }
     }
 
     /** A password that is wrong stays so, and the server locks out a user for whom it is given again and again. */
@@ -349,7 +394,7 @@ public final class EndpointActivation implements ManagedActivation {
             if (status.is(ActivationState.WAITING)) {
                 environment.works().execute(this::bind);
             }
-            if (!status.is(ActivationState.RUNNING)) {
+            if (!status.isBound()) {
                 return;
             }
             why = endpoint.destination() + ": " + over.endReason();

@@ -8,11 +8,14 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.ra.artemis.ArtemisNames;
 import io.reprise.broker.ra.inbound.ResolvedDestination.Source;
+import io.reprise.broker.ra.jms.DeclaredQueues;
 import io.reprise.broker.ra.live.LiveFlow;
 import io.reprise.broker.ra.live.LivePlace;
 import jakarta.resource.spi.InvalidPropertyException;
 import java.time.InstantSource;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** An activation's way to its endpoint: which one that is, and each attempt to be bound to it. One attempt at a time. */
@@ -62,7 +65,7 @@ final class EndpointBinding {
         MessageVpn vpn =
                 broker.vpn(destination.vpnName(), settings.identity().login().identity(broker));
         Flow flow = switch (destination.source()) {
-            case ENDPOINT -> new EndpointSetup(vpn, destination, settings).bind(clientName);
+            case ENDPOINT -> new EndpointSetup(vpn, destination, settings).bind(clientName, settings.endpoint().deadMessageQueue().map(name -> deadMessageQueue(vpn, name)));
             case TEMPORARY, SHARED_TEMPORARY -> temporary(vpn);
             case LIVE -> live(vpn);
         };
@@ -89,7 +92,7 @@ final class EndpointBinding {
         }
         try {
             return vpn.bind(
-                    new BindRequest(mine.kind(), mine.name(), clientName, "", wanted.prefetch(), wanted.redelivery()));
+                    new BindRequest(mine.kind(), mine.name(), clientName, "", wanted.prefetch(), settings.redelivery(destination.declared())));
         } catch (BrokerException e) {
             if (e.code() == ErrorCode.NOT_FOUND) {
                 release(); // the VPN was opened anew while this was paused: the next attempt makes another
@@ -113,15 +116,44 @@ final class EndpointBinding {
         }
     }
 
-    /** What was guessed may be bound by now; names of the application's own scope can't be, and stay guessed [WILDFLY.md 12]. */
+    /** Returns the property by which the bean asks for another broker, if any. */
+    Optional<ActivationProperty> otherBroker() {
+        return resolver.otherBroker(settings.identity());
+    }
+
+    /** Whether the destination was guessed, and its JNDI name has since been bound to something else. Any thread. */
+    boolean isGuessWrong() {
+        ResolvedDestination current = destination;
+        try {
+            return current.guessed() && !resolver.resolve(settings).isSameAs(current);
+        } catch (InvalidPropertyException e) {
+            return true;
+        }
+    }
+
     private void lookAgain() {
         if (!destination.guessed()) {
             return;
         }
         try {
-            destination = resolver.resolve(settings);
+            ResolvedDestination found = resolver.resolve(settings);
+            if (!found.isSameAs(destination)) {
+                release();
+            }
+            destination = found;
         } catch (InvalidPropertyException e) {
             throw new BrokerException(ErrorCode.INVALID_PARAMETER, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private String deadMessageQueue(MessageVpn vpn, String jndiName) {
+        try {
+            DestinationResolver.Named queue = resolver.deadMessageQueue(jndiName);
+            boolean declared = queue.origin() == ResolvedDestination.Origin.DECLARED
+                    || queue.name().equals(ArtemisNames.DEAD_LETTER_QUEUE);
+            return new DeclaredQueues(vpn).provide(queue.name(), declared);
+        } catch (InvalidPropertyException e) {
+            throw new BrokerException(ErrorCode.INVALID_PARAMETER, "DLQJNDIName = '" + jndiName + "' is not a queue", e);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
@@ -13,11 +14,17 @@ import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.ra.jms.DeclaredQueues;
 import io.reprise.broker.ra.jms.DurableSubscriptions;
 import io.reprise.broker.ra.jms.Idempotent;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** One attempt to bind an activation: the endpoint is created where that is asked for, gets what it lacks, and is bound. */
 final class EndpointSetup {
+    private static final Logger LOG = System.getLogger(EndpointSetup.class.getName());
+
     private final MessageVpn vpn;
     private final EndpointAdministration endpoints;
     private final ResolvedDestination destination;
@@ -31,9 +38,12 @@ final class EndpointSetup {
     }
 
     /** @throws BrokerException if it is missing and may not be created, is not what is wanted, or does not take another consumer */
-    Flow bind(String clientName) {
+    Flow bind(String clientName, Optional<String> deadMessageQueue) {
         boolean queue = destination.kind() == EndpointKind.QUEUE;
         String name = queue ? provideQueue() : provideSubscription();
+        Optional<EndpointView> endpoint = find(name);
+        endpoint.ifPresent(view -> configure(view, clientName, deadMessageQueue));
+        boolean limited = endpoint.filter(view -> view.settings().maxRedelivery() > 0).isPresent();
         ActivationSettings.Flow wanted = settings.flow();
         // A durable subscription applies its selector when a message is published.
         String selector = queue ? wanted.selector() : "";
@@ -43,8 +53,22 @@ final class EndpointSetup {
                 clientName,
                 selector,
                 wanted.prefetch(),
-                wanted.redelivery(),
+                settings.redelivery(limited),
                 destination.subscriptions()));
+    }
+
+    /** Also applies to an existing endpoint, because a sender may have created it first. */
+    private void configure(EndpointView view, String clientName, Optional<String> deadMessageQueue) {
+        Map<String, String> required = new HashMap<>();
+        settings.endpoint()
+                .accessType()
+                .ifPresent(type -> required.put(EndpointAttributes.ACCESS_TYPE.toString(), type.sempName()));
+        deadMessageQueue.ifPresent(queue -> required.put(EndpointAttributes.DEAD_MSG_QUEUE.toString(), queue));
+        EndpointSettings changed = view.settings().with(required);
+        if (!changed.equals(view.settings())) {
+            endpoints.changeEndpoint(view.kind(), view.name(), changed, view.version());
+            LOG.log(Level.INFO, "{0} set {1} on {2}", clientName, required, destination);
+        }
     }
 
     private String provideQueue() {

@@ -35,6 +35,11 @@ final class FlowDelivery {
         sessions.forEach(SessionDelivery::start);
     }
 
+    /** Whether the flow is bound but receives nothing. */
+    boolean standsBy() {
+        return !flow.isActive() && endReason().isEmpty();
+    }
+
     /** Why the broker ended it; empty while it lives. */
     String endReason() {
         return flow.endReason();

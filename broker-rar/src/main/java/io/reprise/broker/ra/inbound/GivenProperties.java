@@ -7,10 +7,13 @@ import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -19,9 +22,14 @@ import java.util.function.Function;
  */
 final class GivenProperties {
     private static final long MAX_MILLIS = Integer.MAX_VALUE;
+    private static final Set<ActivationProperty> MAY_HOLD_SECRETS = EnumSet.of(
+            ActivationProperty.PASSWORD,
+            ActivationProperty.DLQ_PASSWORD,
+            ActivationProperty.CONNECTION_PARAMETERS,
+            ActivationProperty.JNDI_PARAMS);
 
     private final Map<ActivationProperty, String> values = new EnumMap<>(ActivationProperty.class);
-    private final List<String> problems = new ArrayList<>();
+    private final Set<String> problems = new LinkedHashSet<>();
     private final List<String> remarks = new ArrayList<>();
 
     GivenProperties(Map<String, String> given) {
@@ -30,7 +38,7 @@ final class GivenProperties {
         values.forEach(this::judge);
     }
 
-    List<String> problems() {
+    Set<String> problems() {
         return problems;
     }
 
@@ -40,6 +48,23 @@ final class GivenProperties {
 
     Optional<String> text(ActivationProperty property) {
         return Optional.ofNullable(values.get(property));
+    }
+
+    /** Drops a property, if it is set, with a warning. */
+    void ignore(ActivationProperty property, String reason) {
+        String value = values.remove(property);
+        if (value != null) {
+            remarks.add(property.key() + " = '" + shown(property, value) + "' is ignored: " + reason);
+        }
+    }
+
+    /** Replaces a value that matches the regular expression, in any case, with a warning. */
+    void replace(ActivationProperty property, String regex, String replacement) {
+        String value = values.get(property);
+        if (value != null && value.toLowerCase(Locale.ROOT).matches(regex)) {
+            values.put(property, replacement);
+            remarks.add(property.key() + " = '" + value + "' is treated as '" + replacement + "'");
+        }
     }
 
     boolean flag(ActivationProperty property, boolean otherwise) {
@@ -123,7 +148,7 @@ final class GivenProperties {
     }
 
     private static String shown(ActivationProperty property, String value) {
-        return property == ActivationProperty.PASSWORD && !value.isEmpty() ? "***" : value;
+        return MAY_HOLD_SECRETS.contains(property) && !value.isEmpty() ? "***" : value;
     }
 
     void contradiction(ActivationProperty property, ActivationProperty other, String rule) {
@@ -153,7 +178,7 @@ final class GivenProperties {
 
     private void judge(ActivationProperty property, String value) {
         switch (property.support()) {
-            case LEGACY -> remarks.add(property.key() + " = '" + value + "' has no meaning here");
+            case LEGACY -> remarks.add(property.key() + " = '" + shown(property, value) + "' has no meaning here");
             case NOT_BUILT -> {
                 if (!value.equalsIgnoreCase(property.defaultText())) {
                     problem(

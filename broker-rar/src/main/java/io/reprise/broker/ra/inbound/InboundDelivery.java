@@ -1,8 +1,8 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
-import io.reprise.broker.ra.live.LivePlace;
 import io.reprise.broker.ra.xa.VpnXaResource;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.transaction.xa.XAResource;
@@ -24,13 +25,13 @@ public final class InboundDelivery {
     private static final Logger LOG = System.getLogger(InboundDelivery.class.getName());
 
     private final AdapterEnvironment environment;
-    private final DestinationResolver resolver;
+    private final DestinationResolver.Naming naming;
     private final Map<Key, Entry> activations = new LinkedHashMap<>();
     private final AtomicInteger numbers = new AtomicInteger();
 
     public InboundDelivery(AdapterEnvironment environment, DestinationResolver.Naming naming) {
         this.environment = environment;
-        this.resolver = new DestinationResolver(naming);
+        this.naming = naming;
     }
 
     /** The container's objects, by identity: it makes no promise about their equality. */
@@ -46,7 +47,7 @@ public final class InboundDelivery {
         }
     }
 
-    private record Entry(EndpointActivation activation, String vpnName) {}
+    private record Entry(Activation activation, String vpnName) {}
 
     /**
      * Activates a bean. A second activation with the same objects changes nothing: WildFly makes one when delivery is started while
@@ -57,19 +58,41 @@ public final class InboundDelivery {
     public void activate(MessageEndpointFactory factory, RepriseActivationSpec spec) throws ResourceException {
         ActivationSettings settings = spec.settings();
         requireTimeoutIsPossible(settings);
+        DestinationResolver resolver = new DestinationResolver(new ApplicationNaming(naming));
         ResolvedDestination destination = resolver.resolve(settings);
         String name = name(factory);
-        EndpointActivation activation;
-        synchronized (activations) {
-            Key key = new Key(factory, spec);
-            if (activations.containsKey(key)) {
-                return;
-            }
-            activation = activation(name, factory, settings, destination, spec.place());
-            activations.put(key, new Entry(activation, destination.vpnName()));
+        EndpointBinding endpoint =
+                new EndpointBinding(name, settings, destination, resolver, environment.clock(), spec.place());
+        Activation activation = activation(name, factory, settings, endpoint);
+        if (add(new Key(factory, spec), new Entry(activation, destination.vpnName()))) {
+            logEffective(name, settings, destination);
+            activation.start();
         }
-        logEffective(name, settings, destination);
-        activation.start();
+    }
+
+    /** Like {@link #activate}, but reports invalid properties to administrators instead of failing the deployment. */
+    public void activateOrReport(MessageEndpointFactory factory, RepriseActivationSpec spec) throws ResourceException {
+        try {
+            activate(factory, spec);
+        } catch (InvalidPropertyException | RuntimeException e) {
+            String problem = Objects.requireNonNullElse(e.getMessage(), e.toString());
+            Activation invalid = new InvalidActivation(name(factory), problem, environment);
+            if (add(new Key(factory, spec), new Entry(invalid, Broker.DEFAULT_VPN))) {
+                invalid.start();
+            }
+        }
+    }
+
+    private boolean add(Key key, Entry entry) {
+        synchronized (activations) {
+            return activations.putIfAbsent(key, entry) == null;
+        }
+    }
+
+    List<Activation> activations() {
+        synchronized (activations) {
+            return activations.values().stream().map(Entry::activation).toList();
+        }
     }
 
     /** Deactivates; waits for running deliveries, bounded. Without effect if it is not active. */
@@ -116,13 +139,10 @@ public final class InboundDelivery {
             String name,
             MessageEndpointFactory factory,
             ActivationSettings settings,
-            ResolvedDestination destination,
-            LivePlace place)
+            EndpointBinding endpoint)
             throws ResourceException {
         try {
             BeanSessions bean = new BeanSessions(factory, settings, environment);
-            EndpointBinding endpoint =
-                    new EndpointBinding(name, settings, destination, resolver, environment.clock(), place);
             return new EndpointActivation(name, bean, endpoint, settings, environment);
         } catch (NoSuchMethodException e) {
             throw new ResourceAdapterInternalException("the bean is no jakarta.jms.MessageListener", e);
@@ -153,8 +173,9 @@ public final class InboundDelivery {
                     name,
                     settings.destination().name());
         }
-        if (!settings.remarks().isEmpty()) {
-            LOG.log(Level.WARNING, "{0}: {1}", name, String.join("; ", settings.remarks()));
+        List<String> warnings = settings.warnings(destination);
+        if (!warnings.isEmpty()) {
+            LOG.log(Level.WARNING, "{0}: {1}", name, String.join("; ", warnings));
         }
     }
 }

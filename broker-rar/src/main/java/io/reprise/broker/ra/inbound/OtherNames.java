@@ -71,6 +71,38 @@ public abstract class OtherNames {
         give("useDLQ", value);
     }
 
+    public void setDLQMaxResent(String value) {
+        give("DLQMaxResent", value);
+    }
+
+    public void setDLQJNDIName(String value) {
+        give("DLQJNDIName", value);
+    }
+
+    public void setDLQHandler(String value) {
+        give("DLQHandler", value);
+    }
+
+    public void setDLQUser(String value) {
+        give("DLQUser", value);
+    }
+
+    public void setDLQPassword(String value) {
+        give("DLQPassword", value);
+    }
+
+    public void setDLQClientID(String value) {
+        give("DLQClientID", value);
+    }
+
+    public void setConnectorClassName(String value) {
+        give("connectorClassName", value);
+    }
+
+    public void setConnectionParameters(String value) {
+        give("connectionParameters", value);
+    }
+
     public void setForceClearOnShutdown(String value) {
         give("forceClearOnShutdown", value);
     }

@@ -15,10 +15,9 @@ public class RepriseActivationSpec extends OtherNames implements ActivationSpec 
     private final LivePlace place = new LivePlace();
     private @Nullable ResourceAdapter resourceAdapter;
 
+    /** Never throws, because that would abort WildFly's boot. The activation validates instead; see {@link InvalidActivation}. */
     @Override
-    public void validate() throws InvalidPropertyException {
-        settings();
-    }
+    public void validate() throws InvalidPropertyException {}
 
     /**
      * The settings that this configuration means.
@@ -110,6 +109,10 @@ public class RepriseActivationSpec extends OtherNames implements ActivationSpec 
 
     public void setSubscriptions(String value) {
         give("subscriptions", value);
+    }
+
+    public void setAccessType(String value) {
+        give("accessType", value);
     }
 
     public void setAutoCreate(String value) {

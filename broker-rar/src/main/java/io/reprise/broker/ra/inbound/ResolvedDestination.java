@@ -54,6 +54,10 @@ public record ResolvedDestination(
         LIVE
     }
 
+    boolean isSameAs(ResolvedDestination other) {
+        return kind == other.kind && endpointName.equals(other.endpointName) && subscriptions.equals(other.subscriptions);
+    }
+
     /** What administrators see of it. */
     String shownName() {
         return endpointName.isEmpty() ? topic().text() : endpointName;

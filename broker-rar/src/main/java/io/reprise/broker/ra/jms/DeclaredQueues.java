@@ -25,7 +25,6 @@ public final class DeclaredQueues {
 
     private final MessageVpn vpn;
     private final EndpointAdministration endpoints;
-    private final ArtemisServer artemis = ArtemisServer.local();
 
     /** @param vpn the client's view, whose access rules apply */
     public DeclaredQueues(MessageVpn vpn) {
@@ -51,7 +50,7 @@ public final class DeclaredQueues {
         if (exists(plain)) {
             return plain;
         }
-        if (!declared && !artemis.hasQueue(plain)) {
+        if (!declared && !ArtemisServer.hasQueue(plain)) {
             return name;
         }
         if (plain.equals(ArtemisNames.DEAD_LETTER_QUEUE)) {

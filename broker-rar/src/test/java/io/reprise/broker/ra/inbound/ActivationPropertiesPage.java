@@ -8,8 +8,12 @@ final class ActivationPropertiesPage {
         StringBuilder page = new StringBuilder("""
                 # Activation properties
 
-                Produced from `ActivationProperty`; do not edit. Bad or contradictory values fail the deployment; the effective ones are in
-                the server's log. Unknown names are dropped by WildFly with a warning.
+                Produced from `ActivationProperty`; do not edit. The effective values are in the server's log. WildFly drops unknown
+                names with a warning.
+
+                Invalid values do not fail the deployment, because that would abort the server's boot. The bean receives nothing, an error
+                is logged, the `adapter` health check is down and the alarm `activation-invalid` names the properties. Mistakes that Artemis
+                tolerates, such as `subscriptionDurability=Durable` on a queue, only cause a warning.
 
                 | name | allowed | default | also called | |
                 |---|---|---|---|---|

@@ -134,8 +134,8 @@ class DestinationResolverTest {
     @Test
     void refusesWhatDoesNotGoWithTheDestination() {
         assertThatThrownBy(() -> resolve(
-                        Map.of("destination", "q", "subscriptionDurability", "Durable", "subscriptionName", "s")))
-                .hasMessageContaining("which is a queue");
+                        Map.of("destination", "t", "destinationType", "Topic", "subscriptionDurability", "Durable")))
+                .hasMessageContaining("subscriptionName is required");
         assertThatThrownBy(() -> resolve(Map.of(
                         "destination", "t",
                         "destinationType", "Topic",
@@ -146,7 +146,7 @@ class DestinationResolverTest {
     }
 
     @Test
-    void refusesAForeignOrMissingConnectionFactory() {
+    void refusesAConnectionFactoryThatIsMissingOrOfAnotherType() {
         bound.put("java:/JmsXA", "foreign");
 
         assertThatThrownBy(() -> resolve(Map.of("destination", "q", "connectionFactoryLookup", "java:/JmsXA")))

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -257,6 +258,14 @@ public final class RepriseClient {
         return call("GET", "SEMP/v2/monitor/msgVpns/" + vpn, new ModelNode())
                 .get("data", "preparedBranches")
                 .asInt();
+    }
+
+    /** Returns the details of the active alarms of one name, such as {@code destination-split}; at most 100. */
+    public List<String> alarms(String name) {
+        String path = "SEMP/v2/monitor/msgVpns/" + vpn + "/alarms?count=100&where=active==true,alarmName==" + name;
+        return call("GET", path, new ModelNode()).get("data").asList().stream()
+                .map(alarm -> alarm.get("detail").asString())
+                .toList();
     }
 
     /** Messages on the queue now, in flight ones too. */

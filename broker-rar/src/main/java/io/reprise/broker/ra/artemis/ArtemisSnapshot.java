@@ -1,0 +1,26 @@
+package io.reprise.broker.ra.artemis;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The messaging subsystem at one moment. Destination names have no prefix.
+ *
+ * @param serverFactories the JNDI names of Artemis factories that local applications may use without intending to bypass Reprise
+ * @param deploymentsWithFactories the deployments that define an Artemis factory of their own
+ */
+public record ArtemisSnapshot(
+        Map<String, Destination> queues,
+        Map<String, Destination> topics,
+        List<String> serverFactories,
+        List<String> deploymentsWithFactories) {
+
+    /**
+     * A declared queue or topic.
+     *
+     * @param remote whether it is on an external Artemis
+     * @param messages how many wait in a local queue; otherwise 0
+     * @param bridged whether a running {@code jms-bridge} consumes from it
+     */
+    public record Destination(boolean remote, long messages, boolean bridged) {}
+}

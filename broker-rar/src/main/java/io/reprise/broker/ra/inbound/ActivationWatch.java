@@ -1,0 +1,60 @@
+package io.reprise.broker.ra.inbound;
+
+import io.reprise.broker.ra.artemis.ArtemisSnapshot;
+import io.reprise.broker.ra.environment.Works;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks an adapter's activations periodically while there are any. Checks are frequent after a deployment, when its destinations
+ * and connection factories are still appearing. Thread-safe.
+ */
+public final class ActivationWatch {
+    private static final Logger LOG = System.getLogger(ActivationWatch.class.getName());
+    private static final long FIRST_DELAY_MILLIS = 200;
+    private static final long LONGEST_DELAY_MILLIS = 10_000;
+
+    private final InboundDelivery inbound;
+    private final Works works;
+    private final Supplier<ArtemisSnapshot> artemis;
+    private long delayMillis;
+    private Works.@Nullable Delayed next;
+
+    public ActivationWatch(InboundDelivery inbound, Works works, Supplier<ArtemisSnapshot> artemis) {
+        this.inbound = inbound;
+        this.works = works;
+        this.artemis = artemis;
+    }
+
+    /** Called after each activation. */
+    public synchronized void restart() {
+        delayMillis = FIRST_DELAY_MILLIS;
+        schedule();
+    }
+
+    private synchronized void schedule() {
+        if (next != null) {
+            next.cancel();
+        }
+        next = works.after(Duration.ofMillis(delayMillis), this::runOnce);
+        delayMillis = Math.min(2 * delayMillis, LONGEST_DELAY_MILLIS);
+    }
+
+    private void runOnce() {
+        List<Activation> activations = inbound.activations();
+        if (activations.isEmpty()) {
+            return;
+        }
+        try {
+            ArtemisSnapshot snapshot = artemis.get();
+            activations.forEach(activation -> activation.check(snapshot));
+        } catch (RuntimeException e) {
+            LOG.log(Level.WARNING, "Cannot check the activations", e);
+        }
+        schedule();
+    }
+}

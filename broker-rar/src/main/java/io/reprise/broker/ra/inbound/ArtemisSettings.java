@@ -1,0 +1,66 @@
+package io.reprise.broker.ra.inbound;
+
+import static io.reprise.broker.ra.inbound.ActivationProperty.CONNECTION_PARAMETERS;
+import static io.reprise.broker.ra.inbound.ActivationProperty.CONNECTOR_CLASS_NAME;
+import static io.reprise.broker.ra.inbound.ActivationProperty.DESTINATION;
+import static io.reprise.broker.ra.inbound.ActivationProperty.DESTINATION_LOOKUP;
+import static io.reprise.broker.ra.inbound.ActivationProperty.DLQ_JNDI_NAME;
+import static io.reprise.broker.ra.inbound.ActivationProperty.DLQ_MAX_RESENT;
+import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_REDELIVERY;
+import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_SESSION;
+import static io.reprise.broker.ra.inbound.ActivationProperty.RECONNECT_INTERVAL;
+import static io.reprise.broker.ra.inbound.ActivationProperty.SETUP_INTERVAL;
+import static io.reprise.broker.ra.inbound.ActivationProperty.SHARE_SUBSCRIPTIONS;
+import static io.reprise.broker.ra.inbound.ActivationProperty.SUBSCRIPTION_DURABILITY;
+import static io.reprise.broker.ra.inbound.ActivationProperty.SUBSCRIPTION_NAME;
+import static io.reprise.broker.ra.inbound.ActivationProperty.USE_DLQ;
+import static io.reprise.broker.ra.inbound.ActivationProperty.USE_JNDI;
+
+import java.util.List;
+import java.util.Optional;
+
+/** Interprets activation properties that were written for Artemis's adapter. */
+final class ArtemisSettings {
+    private static final String NOT_BOOLEAN = "(?!(true|false)$).*";
+    private static final String NOT_POSITIVE = "0+|-\\d+";
+
+    private ArtemisSettings() {}
+
+    /** Corrects, with a warning, the mistakes that Artemis tolerates. */
+    static void tolerate(GivenProperties given) {
+        given.replace(SUBSCRIPTION_DURABILITY, "(?!(non)?durable$).*", "NonDurable");
+        given.replace(MAX_SESSION, NOT_POSITIVE, "1");
+        given.replace(SETUP_INTERVAL, NOT_POSITIVE, "100");
+        given.replace(RECONNECT_INTERVAL, NOT_POSITIVE, "1");
+        List.of(USE_JNDI, SHARE_SUBSCRIPTIONS, USE_DLQ).forEach(flag -> given.replace(flag, NOT_BOOLEAN, "false"));
+        if (given.text(DESTINATION_LOOKUP).isPresent()) {
+            given.ignore(DESTINATION, "destinationLookup is set");
+            given.replace(USE_JNDI, "false", "true");
+        }
+        if (given.flag(SHARE_SUBSCRIPTIONS, false) && given.text(SUBSCRIPTION_NAME).isEmpty()) {
+            given.ignore(SHARE_SUBSCRIPTIONS, "subscriptionName is not set");
+        }
+        tolerateDeadLettering(given);
+    }
+
+    private static void tolerateDeadLettering(GivenProperties given) {
+        if (!given.flag(USE_DLQ, true)) {
+            given.ignore(DLQ_MAX_RESENT, "useDLQ is false");
+            given.ignore(DLQ_JNDI_NAME, "useDLQ is false");
+        }
+        if (given.text(MAX_REDELIVERY).isPresent()) {
+            given.ignore(DLQ_MAX_RESENT, "maxRedelivery is set");
+        }
+        given.parsed(DLQ_MAX_RESENT, Integer::valueOf)
+                .filter(count -> count < 0 || count > 255)
+                .ifPresent(count -> given.ignore(DLQ_MAX_RESENT, "allowed: " + DLQ_MAX_RESENT.allowed()));
+    }
+
+    /** Returns the property that points at a remote Artemis, if any. */
+    static Optional<ActivationProperty> remoteProperty(GivenProperties given) {
+        if (given.text(CONNECTOR_CLASS_NAME).filter(name -> !name.contains("InVM")).isPresent()) {
+            return Optional.of(CONNECTOR_CLASS_NAME);
+        }
+        return given.text(CONNECTION_PARAMETERS).filter(text -> text.contains("host=")).map(text -> CONNECTION_PARAMETERS);
+    }
+}

@@ -1,0 +1,50 @@
+package io.reprise.broker.ra.inbound;
+
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.ra.artemis.ArtemisNames;
+import io.reprise.broker.ra.artemis.ArtemisSnapshot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the ways in which messages for a bean's destination can end up in Artemis, where the bean will not see them. */
+final class DestinationSplit {
+    private static final String KEEP_ON_ARTEMIS = "keep the bean on Artemis with @ResourceAdapter";
+
+    private DestinationSplit() {}
+
+    /** Returns each way with its fix, or an empty text if there is none. */
+    static String describe(
+            ResolvedDestination destination, Optional<ActivationProperty> otherBroker, ArtemisSnapshot artemis) {
+        boolean queue = destination.kind() == EndpointKind.QUEUE;
+        String name = ArtemisNames.withoutPrefix(queue ? destination.endpointName() : destination.topic().text());
+        List<String> causes = new ArrayList<>();
+        otherBroker.ifPresent(property -> causes.add(
+                "Its " + property.key() + " points at another broker: remove the property, or " + KEEP_ON_ARTEMIS + "."));
+        ArtemisSnapshot.Destination twin = (queue ? artemis.queues() : artemis.topics()).get(name);
+        if (twin != null && !twin.bridged()) {
+            causes.addAll(routesTo(twin, artemis));
+        }
+        return causes.isEmpty() ? "" : "The bean consumes " + destination + " from Reprise. " + String.join(" ", causes);
+    }
+
+    private static List<String> routesTo(ArtemisSnapshot.Destination twin, ArtemisSnapshot artemis) {
+        if (twin.remote()) {
+            return List.of("The server declares it on a remote Artemis: add a jms-bridge, or " + KEEP_ON_ARTEMIS + ".");
+        }
+        List<String> routes = new ArrayList<>();
+        if (!artemis.serverFactories().isEmpty()) {
+            routes.add("Senders reach Artemis through " + String.join(", ", artemis.serverFactories())
+                    + ": install with reprise.mode=replace, and bind any custom factory name to Reprise.");
+        }
+        if (!artemis.deploymentsWithFactories().isEmpty()) {
+            routes.add("Senders reach Artemis through a @JMSConnectionFactoryDefinition in "
+                    + String.join(", ", artemis.deploymentsWithFactories())
+                    + ": remove the definition and use a Reprise connection factory.");
+        }
+        if (twin.messages() > 0) {
+            routes.add("Messages waiting in Artemis: " + twin.messages() + "; move them with reprise-bridge.cli.");
+        }
+        return routes;
+    }
+}

@@ -1,0 +1,87 @@
+package io.reprise.broker.ra.inbound;
+
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.ActivationState;
+import io.reprise.broker.model.management.ActivationView;
+import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.ra.environment.AdapterCommons;
+import io.reprise.broker.ra.environment.AdapterEnvironment;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stands in for a bean whose activation properties are invalid. Failing the deployment would abort WildFly's boot, or its next
+ * reload, and with it every other application. The problem is reported in the log, the health check, an alarm and the list of
+ * activations instead. The last two use the default VPN, because the bean's own may be what is invalid.
+ */
+final class InvalidActivation implements Activation {
+    private static final Logger LOG = System.getLogger(InvalidActivation.class.getName());
+
+    private final String name;
+    private final String problem;
+    private final AdapterEnvironment environment;
+    private final Instant since;
+    private @Nullable AdapterCommons commons;
+    private String listedAs = "";
+    private boolean stopped;
+
+    InvalidActivation(String name, String problem, AdapterEnvironment environment) {
+        this.name = name;
+        this.problem = problem;
+        this.environment = environment;
+        this.since = environment.clock().instant();
+    }
+
+    @Override
+    public void start() {
+        LOG.log(Level.ERROR, "{0} will receive no messages until it is corrected and redeployed: {1}", name, problem);
+        environment.engine().whenThere(this::report);
+    }
+
+    private synchronized void report(AdapterCommons shared) {
+        if (stopped) {
+            return;
+        }
+        commons = shared;
+        listedAs = shared.activations().enter(name, this);
+        shared.health().activated();
+        shared.health().troubled(name, problem);
+        shared.alarms().raise(AlarmCode.ACTIVATION_INVALID, Broker.DEFAULT_VPN, name, problem, since);
+    }
+
+    @Override
+    public synchronized void stop() {
+        stopped = true;
+        if (commons != null) {
+            commons.activations().leave(listedAs);
+            commons.health().deactivated(name);
+            commons.alarms().clear(AlarmCode.ACTIVATION_INVALID, Broker.DEFAULT_VPN, name, environment.clock().instant());
+            commons = null;
+        }
+    }
+
+    @Override
+    public ActivationView view(String listed) {
+        return new ActivationView(
+                listed, Broker.DEFAULT_VPN, EndpointKind.QUEUE, "", 0, 0, ActivationState.GIVEN_UP, problem, since, 0, 0);
+    }
+
+    @Override
+    public void pause() {
+        throw mustBeRedeployed();
+    }
+
+    @Override
+    public void resume() {
+        throw mustBeRedeployed();
+    }
+
+    private BrokerException mustBeRedeployed() {
+        return new BrokerException(ErrorCode.NOT_ALLOWED, name + " must be corrected and redeployed: " + problem);
+    }
+}
