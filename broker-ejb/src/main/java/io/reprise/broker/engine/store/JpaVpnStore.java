@@ -156,7 +156,10 @@ final class JpaVpnStore implements VpnStore {
 
     @Override
     public void close() {
-        writer.close();
-        lock.close();
+        try {
+            writer.close();
+        } finally {
+            lock.close();
+        }
     }
 }

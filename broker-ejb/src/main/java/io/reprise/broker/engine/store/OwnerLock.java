@@ -23,8 +23,16 @@ final class OwnerLock implements AutoCloseable {
     private final DataSource dataSource;
     private final String name;
     private final DatabaseOptions options;
-    private @Nullable Connection holder;
+    private @Nullable Holder holder;
     private boolean closed;
+
+    /** A pool that is shutting down invalidates its wrappers and may leave the driver's connection open, with the lock. */
+    private record Holder(Connection pooled, Connection physical) {
+        void discard() {
+            Connections.cut(physical);
+            Connections.discard(pooled);
+        }
+    }
 
     private OwnerLock(DataSource dataSource, String vpn, String schema, DatabaseOptions options) {
         this.dataSource = dataSource;
@@ -56,13 +64,13 @@ final class OwnerLock implements AutoCloseable {
         if (closed) {
             return false;
         }
-        Connection connection = holder;
+        Holder connection = holder;
         if (connection != null) {
             try {
-                return ask(connection, "SELECT IS_USED_LOCK(?) = CONNECTION_ID()");
+                return ask(connection.pooled(), "SELECT IS_USED_LOCK(?) = CONNECTION_ID()");
             } catch (SQLException lost) {
                 holder = null;
-                Connections.discard(connection);
+                connection.discard();
             }
         }
         return hold(Duration.ZERO);
@@ -71,35 +79,40 @@ final class OwnerLock implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        Connection connection = holder;
+        Holder connection = holder;
         holder = null;
         if (connection == null) {
             return;
         }
-        try (Statement statement = connection.createStatement()) {
+        try (Statement statement = connection.pooled().createStatement()) {
+            // In this order: until the lock is released, the short wait_timeout must stay in force.
+            ask(connection.pooled(), "SELECT RELEASE_LOCK(?)");
             statement.execute("SET SESSION wait_timeout = DEFAULT");
-            ask(connection, "SELECT RELEASE_LOCK(?)");
-            Connections.giveBack(connection);
-        } catch (SQLException failure) {
-            Connections.discard(connection);
+        } catch (SQLException | RuntimeException failure) {
+            connection.discard();
+            return;
         }
+        Connections.giveBack(connection.pooled());
     }
 
     private boolean hold(Duration wait) throws SQLException {
         Connection connection = dataSource.getConnection();
+        Holder candidate = new Holder(connection, connection);
         boolean held = false;
         try (Statement statement = connection.createStatement()) {
+            candidate = new Holder(connection, Connections.physical(connection));
             statement.execute(
                     "SET SESSION wait_timeout = " + options.ownerSilence().toSeconds());
             answerWithin(connection, wait.plus(options.answerTimeout()));
-            held = ask(connection, "SELECT GET_LOCK(?, " + wait.toMillis() / 1000.0 + ")");
+            boolean granted = ask(connection, "SELECT GET_LOCK(?, " + wait.toMillis() / 1000.0 + ")");
             answerWithin(connection, options.answerTimeout());
+            held = granted;
             return held;
         } finally {
             if (held) {
-                holder = connection;
+                holder = candidate;
             } else {
-                Connections.discard(connection);
+                candidate.discard();
             }
         }
     }
