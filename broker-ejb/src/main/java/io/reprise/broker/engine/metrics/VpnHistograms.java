@@ -51,8 +51,9 @@ final class VpnHistograms {
         return of(name, help).unit(Unit.SECONDS);
     }
 
+    /** Exemplars would start a thread that never ends and keeps the class loader alive after an undeployment. */
     private static Histogram.Builder of(String name, String help) {
-        return Histogram.builder().name(name).help(help).labelNames("vpn").classicOnly();
+        return Histogram.builder().name(name).help(help).labelNames("vpn").classicOnly().withoutExemplars();
     }
 
     /** Observes one VPN. */
