@@ -36,7 +36,7 @@ final class BeanSessions {
             return new LiveSettlement(session);
         }
         if (transacted) {
-            return new TransactedSettlement(session, vpn);
+            return new TransactedSettlement(session, vpn, environment.works());
         }
         return settings.dupsOk()
                 ? new DupsOkSettlement(session, vpn, System::nanoTime)

@@ -266,7 +266,6 @@ public final class EndpointActivation implements Activation {
         }
         try {
             bind(environment.engine().broker());
-            bound();
         } catch (RuntimeException e) {
             failed(e);
         } finally {
@@ -288,6 +287,8 @@ public final class EndpointActivation implements Activation {
             status.move(ActivationState.RUNNING, "");
         }
         try {
+            // Before the sessions start: one that ends at once reports a problem, which this must not overwrite.
+            bound();
             made.start(
                     sessions,
                     session -> bean.presenter(session, endpoint.destination().vpnName(), this::ended),

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.ra.environment.Works;
 import io.reprise.broker.ra.xa.Branch;
 import io.reprise.broker.ra.xa.BranchParticipant;
 import io.reprise.broker.ra.xa.BranchState;
@@ -18,11 +19,13 @@ import org.jspecify.annotations.Nullable;
 final class TransactedSettlement implements Settlement, BranchParticipant {
     private final DeliverySession session;
     private final VpnXaResource resource;
+    private final ContainerWait containerWait;
     private @Nullable Delivery delivery;
     private @Nullable Branch branch;
     private boolean mustRollBack;
 
-    TransactedSettlement(DeliverySession session, VpnAccess access) {
+    TransactedSettlement(DeliverySession session, VpnAccess access, Works works) {
+        this.containerWait = new ContainerWait(works);
         this.session = session;
         this.resource = VpnXaResource.of(access, this);
     }
@@ -37,6 +40,7 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
         delivery = next;
         branch = null;
         mustRollBack = false;
+        containerWait.begin();
     }
 
     /** Also for what the container begins with this delivery later. */
@@ -52,10 +56,11 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
     public Ending end(Delivery done, Attempt attempt) {
         BranchState outcome = branch == null ? BranchState.ROLLED_BACK : branch.conclude();
         delivery = null;
+        boolean uncounted = containerWait.end(attempt) || attempt.wasRefused();
         return switch (outcome) {
             case COMMITTED -> Ending.DONE;
             case PREPARED -> Ending.IN_DOUBT;
-            default -> giveBackOrRelease(done, attempt);
+            default -> giveBackOrRelease(done, uncounted);
         };
     }
 
@@ -87,10 +92,12 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
     public void settled(Branch decided) {}
 
     @Override
-    public void returned(Branch decided) {}
+    public void returned(Branch decided) {
+        containerWait.rolledBack();
+    }
 
-    private Ending giveBackOrRelease(Delivery done, Attempt attempt) {
-        if (attempt.wasRefused()) {
+    private Ending giveBackOrRelease(Delivery done, boolean uncounted) {
+        if (uncounted) {
             session.giveBack(done);
             return Ending.REFUSED;
         }

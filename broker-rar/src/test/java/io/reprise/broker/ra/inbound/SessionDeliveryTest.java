@@ -443,7 +443,7 @@ class SessionDeliveryTest {
     }
 
     private SessionDelivery start() {
-        return start(new TransactedSettlement(opened = session(), access()));
+        return start(new TransactedSettlement(opened = session(), access(), new ManualWorks(broker)));
     }
 
     private SessionDelivery start(Settlement settlement) {
