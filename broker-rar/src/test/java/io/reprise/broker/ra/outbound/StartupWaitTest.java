@@ -1,0 +1,48 @@
+package io.reprise.broker.ra.outbound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class StartupWaitTest {
+    private final AtomicInteger attempts = new AtomicInteger();
+
+    /** Each attempt takes one second. */
+    private final StartupWait startup = new StartupWait(Duration.ofSeconds(3), () -> Instant.ofEpochSecond(attempts.get()));
+
+    @Test
+    void returnsOnceTheBrokerHasStarted() {
+        startup.until(failing(2, ErrorCode.VPN_STARTING));
+
+        assertThat(attempts).hasValue(3);
+    }
+
+    @Test
+    void givesUpAtTheDeadlineAndDoesNotWaitAgain() {
+        Runnable neverStarts = failing(100, ErrorCode.VPN_STARTING);
+
+        assertThatThrownBy(() -> startup.until(neverStarts)).hasMessageContaining("startupTimeout PT3S: the cause");
+        assertThat(attempts).hasValue(4);
+        assertThatThrownBy(() -> startup.until(neverStarts)).isInstanceOf(BrokerException.class);
+        assertThat(attempts).hasValue(5);
+    }
+
+    @Test
+    void doesNotRepeatAWrongPassword() {
+        assertThatThrownBy(() -> startup.until(failing(1, ErrorCode.UNAUTHORIZED))).hasMessage("the cause");
+    }
+
+    private Runnable failing(int times, ErrorCode code) {
+        return () -> {
+            if (attempts.incrementAndGet() <= times) {
+                throw new BrokerException(code, "the cause");
+            }
+        };
+    }
+}
