@@ -64,6 +64,8 @@ public final class EngineDelivery implements Delivery {
     private volatile boolean marked;
     /** Its consumer wants no further attempt at it. */
     private volatile boolean rejected;
+    /** It was released or given back. Set before the settlement moves, so that the loser of that race sees it. */
+    private volatile boolean returned;
 
     private final AtomicReference<Settlement> settlement = new AtomicReference<>(Settlement.PRESENTED);
 
@@ -209,7 +211,18 @@ public final class EngineDelivery implements Delivery {
         return session;
     }
 
-    /** Begins to settle it; false if that was done before, and what was meant is void. */
+    /** Whether it was released or given back, so that its message may have been delivered again. */
+    public boolean wasReturned() {
+        return returned;
+    }
+
+    /** Begins to give it back; false if it is being settled already. */
+    boolean beginGivingBack() {
+        returned = true;
+        return beginSettling();
+    }
+
+    /** Begins to settle it; false if that was done before. */
     public boolean beginSettling() {
         return move(Settlement.PRESENTED, Settlement.SETTLING);
     }
@@ -228,6 +241,7 @@ public final class EngineDelivery implements Delivery {
     }
 
     private PendingOutcome end(boolean forGood) {
+        returned = true;
         if (!presented) {
             session.giveBack(this);
         } else if (move(Settlement.PRESENTED, Settlement.RELEASING)) {

@@ -347,7 +347,7 @@ final class EngineSession implements DeliverySession {
     @Override
     public void giveBack(Delivery delivery) {
         EngineDelivery own = (EngineDelivery) delivery;
-        if (own.beginSettling()) {
+        if (own.beginGivingBack()) {
             handOver.giveBack(own);
         }
     }
@@ -362,6 +362,10 @@ final class EngineSession implements DeliverySession {
         handOver.leave(this);
         handOver.presentedTo(this).forEach(this::release);
         signal();
+    }
+
+    DispatchContext context() {
+        return dispatch.context();
     }
 
     /** Whether nothing is presented here any more. */

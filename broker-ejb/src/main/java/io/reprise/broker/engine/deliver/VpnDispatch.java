@@ -154,6 +154,12 @@ public final class VpnDispatch {
         endpoints.values().forEach(dispatch -> dispatch.end(ErrorCode.VPN_DOWN, reason));
     }
 
+    /** Whether the delivery was made here, and not in an earlier ownership epoch. */
+    @SuppressWarnings("ReferenceEquality") // each epoch has one context
+    public boolean made(EngineDelivery delivery) {
+        return delivery.session().context() == context;
+    }
+
     /** Waits until nothing is in flight any more, at most so long; whether that came. */
     public boolean awaitSettled(Duration wait) {
         long deadlineNanos = System.nanoTime() + wait.toNanos();

@@ -152,8 +152,7 @@ final class EngineVpn implements MessageVpn {
         } catch (StoreUnavailableException e) {
             return refused(unit, ErrorCode.DATABASE_UNAVAILABLE, "not stored: " + e.getMessage());
         }
-        PendingOutcome outcome =
-                entrance.put(tenure.core(), new Ready(encoding.messages(), beginSettling(unit.acknowledgements())));
+        PendingOutcome outcome = enter(unit, encoding.messages(), tenure.core(), entrance);
         deleteIfRejected(outcome, encoding.upload(), tenure);
         return outcome;
     }
@@ -183,15 +182,23 @@ final class EngineVpn implements MessageVpn {
         }
     }
 
-    /** Those of the deliveries that are still the consumer's; acknowledging another is void. */
-    private static List<EngineDelivery> beginSettling(List<Delivery> deliveries) {
-        List<EngineDelivery> result = new ArrayList<>(deliveries.size());
-        for (Delivery delivery : deliveries) {
-            if (delivery instanceof EngineDelivery own && own.beginSettling()) {
-                result.add(own);
+    /** Refuses the whole unit if another consumer may have received one of its messages. Void acknowledgements are left out. */
+    private PendingOutcome enter(WorkUnit unit, List<EncodedMessage> messages, VpnCore core, Entrance entrance) {
+        List<EngineDelivery> settling = new ArrayList<>(unit.acknowledgements().size());
+        for (Delivery delivery : unit.acknowledgements()) {
+            if (delivery instanceof EngineDelivery own) {
+                boolean current = core.dispatch().made(own);
+                if (current && own.beginSettling()) {
+                    settling.add(own);
+                } else if (!current || own.wasReturned()) {
+                    settling.forEach(EngineDelivery::settlingFailed);
+                    String cause = current ? "has gone back to its endpoint" : "was delivered before the VPN was reopened";
+                    return refused(
+                            unit, ErrorCode.DELIVERY_LOST, "Nothing was committed: message " + own.msgId() + " " + cause);
+                }
             }
         }
-        return result;
+        return entrance.put(core, new Ready(messages, settling));
     }
 
     @Override

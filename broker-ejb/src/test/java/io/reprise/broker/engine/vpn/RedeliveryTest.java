@@ -307,14 +307,14 @@ class RedeliveryTest {
     }
 
     @Test
-    void anAcknowledgementOfWhatIsNoLongerTheConsumersSucceedsWithoutEffect() {
+    void rejectsAnAcknowledgementAfterAReleaseAndIgnoresARepeatedOne() {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery first = next(session);
         session.release(first);
         Delivery second = next(session);
 
-        broker.acknowledge(first);
+        assertThat(broker.vpn.commit(WorkUnit.acknowledging(first))).isInstanceOf(CommitOutcome.Rejected.class);
 
         assertThat(broker.spooled("q")).isEqualTo(1);
         assertThat(broker.figures("q").inFlightMsgCount()).isEqualTo(1);
@@ -379,9 +379,8 @@ class RedeliveryTest {
         assertThat(nextText(broker.consume("q"))).isEqualTo("m");
     }
 
-    /** Found: what a branch had was free again when a purge that had seized it before was refused. */
     @Test
-    void aRefusedPurgeGivesNothingToOthersThatABranchHas() throws Exception {
+    void aStalePrepareDuringARefusedPurgeLeavesEveryMessageAvailable() throws Exception {
         broker.close();
         broker = TestVpn.start(settings -> settings.withCacheBytes(0));
         createQueue();
@@ -401,13 +400,15 @@ class RedeliveryTest {
             }
         });
         reading.awaitReached();
-        broker.vpn.prepare(BRANCH, WorkUnit.acknowledging(ofTheEarlierCore)).orThrow();
+        assertThat(broker.vpn.prepare(BRANCH, WorkUnit.acknowledging(ofTheEarlierCore)))
+                .isInstanceOf(CommitOutcome.Rejected.class);
 
         broker.rows().refuseNextAppend("disk full");
         reading.open();
 
         assertThat(purge.get(10, TimeUnit.SECONDS)).as("refused").isTrue();
         DeliverySession other = broker.consume("q");
+        assertThat(nextText(other)).isEqualTo("m1");
         assertThat(nextText(other)).isEqualTo("m2");
         assertThat(other.receive(NOW)).isNull();
     }

@@ -241,6 +241,13 @@ public enum ErrorCode {
             409,
             Retry.NO,
             "A transaction branch with this XID already exists."),
+    DELIVERY_LOST(
+            "delivery-lost",
+            ErrorKind.XA,
+            SempStatus.NOT_ALLOWED,
+            409,
+            Retry.NO,
+            "An acknowledged message had already gone back to its endpoint, for example after a takeover. Nothing in the transaction was committed."),
     XA_PROTOCOL(
             "xa-protocol",
             ErrorKind.XA,

@@ -39,8 +39,9 @@ public interface MessageVpn {
 
     /**
      * Commits the unit in the next log entry: all its messages are stored and all its deliveries acknowledged, or nothing is.
-     * Blocks until that is on disk, or known not to be. A delivery acknowledged that is no longer the consumer's is a void
-     * acknowledgement: it succeeds without effect [spec 2.4].
+     * Blocks until that is on disk, or known not to be. If a delivery has gone back to its endpoint, or was made in an earlier
+     * ownership epoch, the unit is rejected with {@code DELIVERY_LOST}. If a replay, purge or deletion removed its message, the
+     * acknowledgement is void: it succeeds without effect.
      *
      * @return stored, rejected (nothing happened; its deliveries are still in flight), or unknown after {@code publishTimeout}
      *     or a lost database; never an exception for these

@@ -197,16 +197,21 @@ final class SessionWork {
             delivery.settle();
             return;
         }
-        if (outcome instanceof CommitOutcome.Unknown) {
-            returnUnknown(List.of(delivery));
+        if (cannotBeRetried(outcome)) {
+            releaseAll(List.of(delivery));
         } else if (mode == AcknowledgeMode.AUTO) {
             fail(delivery);
         }
         throw JmsErrors.of(outcome);
     }
 
-    /** What may be acknowledged or not comes again if it isn't; trying once more would be void [LOG.md L5]. */
-    private void returnUnknown(List<ClientDelivery> deliveries) {
+    /** After such an outcome the messages are redelivered, unless they were acknowledged after all. */
+    private static boolean cannotBeRetried(CommitOutcome outcome) {
+        return outcome instanceof CommitOutcome.Unknown
+                || (outcome instanceof CommitOutcome.Rejected rejected && rejected.code() == ErrorCode.DELIVERY_LOST);
+    }
+
+    private void releaseAll(List<ClientDelivery> deliveries) {
         deliveries.forEach(delivery -> {
             forget(delivery);
             delivery.release();
@@ -222,8 +227,8 @@ final class SessionWork {
         WorkUnit unit = new WorkUnit();
         all.forEach(delivery -> unit.acknowledge(delivery.delivery()));
         CommitOutcome outcome = vpn.commit(unit);
-        if (outcome instanceof CommitOutcome.Unknown) {
-            returnUnknown(all);
+        if (cannotBeRetried(outcome)) {
+            releaseAll(all);
         }
         if (!(outcome instanceof CommitOutcome.Stored)) {
             throw JmsErrors.of(outcome);

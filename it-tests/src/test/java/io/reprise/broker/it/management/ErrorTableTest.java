@@ -49,6 +49,7 @@ class ErrorTableTest {
                     "told to a consumer of Jakarta Messaging; one over HTTP is told consumer-ended"),
             Map.entry(ErrorCode.XA_UNKNOWN_BRANCH, MESSAGING),
             Map.entry(ErrorCode.XA_DUPLICATE_BRANCH, MESSAGING),
+            Map.entry(ErrorCode.DELIVERY_LOST, MESSAGING),
             Map.entry(ErrorCode.XA_PROTOCOL, MESSAGING),
             Map.entry(
                     ErrorCode.REPLAY_TEMPORARY_ENDPOINT,
