@@ -224,6 +224,7 @@ class SelectorTest {
             convert_string_expressions:n = 5 | column 27
             s > 'a' | cannot be compared
             n = NULL | cannot be compared
+            TRUE = 0 | cannot be compared
             b > FALSE | cannot be compared
             s LIKE 'ab' ESCAPE 'ab' | one character
             s LIKE 'ab!' ESCAPE '!' | ends with its escape

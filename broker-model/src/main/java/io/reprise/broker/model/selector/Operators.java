@@ -29,7 +29,8 @@ final class Operators {
                 return decisive;
             }
             Object b = right.evaluate(fields);
-            return decisive.equals(b) || (a instanceof Boolean && b instanceof Boolean) ? b : null;
+            boolean known = decisive.equals(b) || (a instanceof Boolean && b instanceof Boolean);
+            return known ? b : null;
         };
     }
 
@@ -37,7 +38,7 @@ final class Operators {
     static Expression testString(Expression operand, Predicate<String> test) {
         return fields -> {
             Object value = operand.evaluate(fields);
-            return value == null ? null : value instanceof String text && test.test(text);
+            return value == null ? null : (value instanceof String text && test.test(text));
         };
     }
 
@@ -45,7 +46,7 @@ final class Operators {
         return fields -> {
             Object a = left.evaluate(fields);
             Object b = right.evaluate(fields);
-            return a == null || b == null ? null : compare(operator, a, b);
+            return (a == null || b == null) ? null : compare(operator, a, b);
         };
     }
 

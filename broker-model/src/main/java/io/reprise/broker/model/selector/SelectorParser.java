@@ -41,6 +41,13 @@ public final class SelectorParser {
         }
     }
 
+    private record Literal(@Nullable Object value) implements Expression {
+        @Override
+        public @Nullable Object evaluate(Fields fields) {
+            return value;
+        }
+    }
+
     private final Tokens tokens;
 
     private SelectorParser(String text) {
@@ -95,9 +102,18 @@ public final class SelectorParser {
             left = left.toCondition(
                     tokens.accept("IS")
                             ? isNull(left.expression())
-                            : Operators.comparison(tokens.next().text(), equatable(left), equatable(comparison())));
+                            : equation(left, tokens.next(), comparison()));
         }
         return left;
+    }
+
+    /** Refuses {@code TRUE = 0}, which uses a keyword as if it were a name. Other comparisons of unlike types are merely false. */
+    private Expression equation(Operand left, Token operator, Operand right) {
+        boolean literals = left.expression() instanceof Literal && right.expression() instanceof Literal;
+        if (literals && left.type() == Type.BOOLEAN && right.type() != Type.BOOLEAN) {
+            throw tokens.error(operator, "TRUE and FALSE cannot be compared with a literal of another type");
+        }
+        return Operators.comparison(operator.text(), equatable(left), equatable(right));
     }
 
     private Expression isNull(Expression operand) {
@@ -236,7 +252,7 @@ public final class SelectorParser {
     }
 
     private static Operand constant(Token token, Type type, @Nullable Object value) {
-        return new Operand(token, type, fields -> value);
+        return new Operand(token, type, new Literal(value));
     }
 
     private static Operand arithmetic(Operand left, char operator, Operand right) {
