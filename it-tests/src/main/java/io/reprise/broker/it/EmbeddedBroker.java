@@ -23,6 +23,7 @@ import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.jms.ConnectionSettings;
+import io.reprise.broker.ra.jms.DeserializationAllowList;
 import io.reprise.broker.ra.jms.RepriseConnectionFactory;
 import io.reprise.broker.ra.jms.RepriseQueue;
 import io.reprise.broker.ra.jms.RepriseTopic;
@@ -197,6 +198,12 @@ public final class EmbeddedBroker implements AutoCloseable {
     /** As {@link #connectionFactory()}, to any VPN: {@link #broker()} makes them. */
     public ConnectionFactory connectionFactory(String vpn) {
         return new RepriseConnectionFactory(() -> broker, vpn, ConnectionSettings.DEFAULTS, threads.forClients());
+    }
+
+    /** Returns a factory whose connections have a configured client id. Only one of them can be open at a time. */
+    public ConnectionFactory connectionFactory(String vpn, String clientId) {
+        ConnectionSettings settings = new ConnectionSettings(clientId, DeserializationAllowList.EVERYTHING, false);
+        return new RepriseConnectionFactory(() -> broker, vpn, settings, threads.forClients());
     }
 
     /** What administrators do to the default VPN. */

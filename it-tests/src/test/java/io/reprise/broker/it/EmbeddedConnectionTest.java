@@ -2,16 +2,17 @@ package io.reprise.broker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.configuration.EngineKeys;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.ra.jms.ConnectionSettings;
-import io.reprise.broker.ra.jms.DeserializationAllowList;
-import io.reprise.broker.ra.jms.RepriseConnectionFactory;
+import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.vpn.VpnName;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.IllegalStateRuntimeException;
 import jakarta.jms.InvalidClientIDException;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
@@ -32,8 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class EmbeddedConnectionTest extends EmbeddedFixture {
     @Test
     void clientIdIsUniqueAcrossFactoriesAndVisibleAtOnce() throws Exception {
-        ConnectionSettings settings = new ConnectionSettings("unique", DeserializationAllowList.EVERYTHING, false);
-        ConnectionFactory configured = new RepriseConnectionFactory(broker::broker, "default", settings, Runnable::run);
+        ConnectionFactory configured = broker.connectionFactory("default", "unique");
         try (Connection second = broker.connectionFactory().createConnection()) {
             try (Connection first = configured.createConnection()) {
                 assertThat(first.getClientID()).isEqualTo("unique");
@@ -52,6 +52,34 @@ final class EmbeddedConnectionTest extends EmbeddedFixture {
         restart();
 
         assertThat(heard.get(LONG, TimeUnit.MILLISECONDS).getErrorCode()).isEqualTo(ErrorCode.VPN_DOWN.slug());
+    }
+
+    @Test
+    void idleConnectionIsNotifiedWhenItsVpnIsDeleted() throws Exception {
+        broker.broker().createVpn(VpnName.of("doomed"), VpnSettings.DEFAULTS);
+        CompletableFuture<JMSException> heard = new CompletableFuture<>();
+        try (Connection idle = broker.connectionFactory("doomed").createConnection()) {
+            idle.setExceptionListener(heard::complete);
+
+            broker.broker().deleteVpn("doomed", -1);
+
+            assertThat(heard.get(LONG, TimeUnit.MILLISECONDS)).hasMessage("VPN 'doomed' was deleted");
+        }
+    }
+
+    @Test
+    void contextThatRefusedACloseFromItsListenerClosesLater() throws Exception {
+        CompletableFuture<Throwable> refusal = new CompletableFuture<>();
+        String temporary;
+        try (JMSContext context = broker.connectionFactory().createContext()) {
+            temporary = context.createTemporaryQueue().getQueueName();
+            context.createConsumer(queue).setMessageListener(message -> refusal.complete(catchThrowable(context::close)));
+
+            put("a");
+
+            assertThat(refusal.get(LONG, TimeUnit.MILLISECONDS)).isInstanceOf(IllegalStateRuntimeException.class);
+        }
+        assertThat(broker.administration().endpoint(EndpointKind.QUEUE, temporary)).isEmpty();
     }
 
     @Test

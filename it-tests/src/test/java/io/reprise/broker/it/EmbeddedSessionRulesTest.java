@@ -18,9 +18,12 @@ import jakarta.jms.QueueConnection;
 import jakarta.jms.QueueConnectionFactory;
 import jakarta.jms.QueueSession;
 import jakarta.jms.Session;
+import jakarta.jms.StreamMessage;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.Topic;
 import jakarta.jms.TopicConnection;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
@@ -191,6 +194,28 @@ final class EmbeddedSessionRulesTest extends EmbeddedFixture {
             assertThatThrownBy(first::createProducer).isInstanceOf(IllegalStateRuntimeException.class);
         }
         assertThat(left()).isEqualTo("a:1");
+    }
+
+    @Test
+    void foreignStreamMessageKeepsItsNullItems() throws Exception {
+        Session session = connection.createSession();
+        StreamMessage content = session.createStreamMessage();
+        content.writeString(null);
+        content.writeInt(7);
+        Message foreign = (Message) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {StreamMessage.class}, (proxy, method, arguments) -> {
+                    try {
+                        return method.invoke(content, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getTargetException();
+                    }
+                });
+
+        session.createProducer(queue).send(foreign);
+
+        StreamMessage received = (StreamMessage) session.createConsumer(queue).receive(LONG);
+        assertThat(received.readString()).isNull();
+        assertThat(received.readInt()).isEqualTo(7);
     }
 
     private static JMSContext context() {

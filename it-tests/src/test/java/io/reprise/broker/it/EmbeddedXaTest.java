@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.ra.xa.LocalXid;
+import jakarta.jms.JMSConsumer;
 import jakarta.jms.TransactionInProgressException;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XAConnectionFactory;
 import jakarta.jms.XAJMSContext;
 import jakarta.jms.XASession;
+import java.util.concurrent.FutureTask;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.Test;
@@ -57,6 +59,33 @@ final class EmbeddedXaTest extends EmbeddedFixture {
         }
 
         assertThat(left()).isEqualTo("in:2! kept:1");
+    }
+
+    @Test
+    void workAfterATimeoutIsRefusedUntilTheNextBranch() throws Exception {
+        put("in");
+        try (XAJMSContext context = factory().createXAContext()) {
+            XAResource resource = context.getXAResource();
+            JMSConsumer consumer = context.createConsumer(queue);
+            resource.start(xid, XAResource.TMNOFLAGS);
+            FutureTask<Xid> reaper = new FutureTask<>(() -> {
+                resource.end(xid, XAResource.TMFAIL);
+                resource.rollback(xid);
+                return xid;
+            });
+            new Thread(reaper).start();
+            reaper.get();
+
+            assertThatThrownBy(() -> context.createProducer().send(queue, "late")).hasMessageContaining("rolled back");
+            assertThatThrownBy(consumer::receiveNoWait).hasMessageContaining("rolled back");
+
+            Xid next = LocalXid.next();
+            resource.start(next, XAResource.TMNOFLAGS);
+            context.createProducer().send(queue, "next");
+            resource.end(next, XAResource.TMSUCCESS);
+            resource.commit(next, true);
+        }
+        assertThat(left()).isEqualTo("in:1 next:1");
     }
 
     private static XAConnectionFactory factory() {

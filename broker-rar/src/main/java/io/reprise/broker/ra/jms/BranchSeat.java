@@ -57,7 +57,10 @@ final class BranchSeat implements ConnectionBranch {
         if (joined == null) {
             return false;
         }
-        joined.publish(message);
+        WorkUnit unit = joined;
+        synchronized (unit) { // XA sessions on several threads may have joined one branch.
+            unit.publish(message);
+        }
         return true;
     }
 
@@ -67,7 +70,10 @@ final class BranchSeat implements ConnectionBranch {
             return false;
         }
         if (delivery.putInUnit()) {
-            joined.acknowledge(delivery.delivery());
+            WorkUnit shared = joined;
+            synchronized (shared) {
+                shared.acknowledge(delivery.delivery());
+            }
             taken.computeIfAbsent(joined, unit -> new ArrayList<>(1)).add(delivery);
         }
         return true;

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.jms;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -36,7 +37,7 @@ final class ConnectionResources {
     }
 
     private static void run(Set<Runnable> releases) {
-        for (Runnable release : releases) {
+        for (Runnable release : List.copyOf(releases)) {
             if (releases.remove(release)) {
                 release.run();
             }

@@ -203,6 +203,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerPump.Troub
                 work.send(message(envelope));
                 listener().onCompletedMessageSend(envelope);
             } else {
+                work.requireNotRolledBack(null);
                 work.submit(message(envelope)).whenSettled(executor, outcome -> complete(envelope, outcome));
             }
         } catch (BrokerException e) {

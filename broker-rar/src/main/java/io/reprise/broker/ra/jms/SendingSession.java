@@ -46,7 +46,7 @@ abstract class SendingSession extends JmsSession {
         }
         boolean omitId = disableId && !(target.isTopic() && provider.needsMessageIds());
         asyncSends.send(message, listener, tracked -> super.send(
-                producer, target, message, deliveryMode, priority, ttlMillis, omitId, disableTimestamp, delayMillis, tracked));
+                producer, target, ForeignStreams.markingNulls(message), deliveryMode, priority, ttlMillis, omitId, disableTimestamp, delayMillis, tracked));
     }
 
     /** The responder receives only the name of the reply queue, and may answer before the requester consumes from it. */
