@@ -59,6 +59,17 @@
       <artifactId>jakarta.jakartaee-api</artifactId>
       <scope>compile</scope>
     </dependency>
+    <!-- Declared directly so that users of EmbeddedBroker can exclude the whole platform API -->
+    <dependency>
+      <groupId>jakarta.jms</groupId>
+      <artifactId>jakarta.jms-api</artifactId>
+      <version>3.1.0</version>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.resource</groupId>
+      <artifactId>jakarta.resource-api</artifactId>
+      <scope>compile</scope>
+    </dependency>
     <dependency>
       <groupId>org.hibernate.orm</groupId>
       <artifactId>hibernate-core</artifactId>
@@ -207,6 +218,52 @@
           </execution>
         </executions>
       </plugin>
+      <!-- The kit carries the EAR; see BrokerEar -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>ear</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/io/reprise/broker/it/suite</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>../broker-ear/target</directory>
+                  <includes>
+                    <include>broker-ear.ear</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- EmbeddedBroker and EmbeddedMariaDb without the kit; see docs/testing.md -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>embedded</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>embedded</classifier>
+              <includes>
+                <include>io/reprise/broker/it/*</include>
+                <include>io/reprise/broker/it/database/**</include>
+                <include>io/reprise/broker/it/process/**</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -274,6 +331,68 @@
       <id>system</id>
       <properties>
         <it.forks>${test.forks}</it.forks>
+      </properties>
+      <build>
+        <plugins>
+          <!-- Builds the example projects against artefacts installed in a repository under target -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-invoker-plugin</artifactId>
+            <version>3.10.1</version>
+            <executions>
+              <execution>
+                <id>examples</id>
+                <goals>
+                  <goal>install</goal>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <projectsDirectory>examples</projectsDirectory>
+                  <cloneProjectsTo>${project.build.directory}/examples</cloneProjectsTo>
+                  <localRepositoryPath>${project.build.directory}/examples-repository</localRepositoryPath>
+                  <settingsFile>examples/settings.xml</settingsFile>
+                  <mergeUserSettings>true</mergeUserSettings>
+                  <preBuildHookScript>free-ports</preBuildHookScript>
+                  <mavenOpts>${test.jit.args}</mavenOpts>
+                  <timeoutInSeconds>600</timeoutInSeconds>
+                  <streamLogsOnFailures>true</streamLogsOnFailures>
+                  <goals>
+                    <goal>verify</goal>
+                  </goals>
+                  <properties>
+                    <reprise.version>${project.version}</reprise.version>
+                    <wildfly.version>${version.wildfly}</wildfly.version>
+                    <argLine>${test.jit.args}</argLine>
+                    <aether.offline.protocols>file</aether.offline.protocols>
+                  </properties>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>no-examples-with-selected-suites</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <invoker.skip>true</invoker.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>no-examples-without-tests</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+        </property>
+      </activation>
+      <properties>
+        <invoker.skip>true</invoker.skip>
       </properties>
     </profile>
     <profile>

@@ -1,5 +1,8 @@
 package io.reprise.broker.it.suite;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -16,17 +19,19 @@ public final class BrokerEar {
     /** The system property that names the file. */
     public static final String PROPERTY = "reprise.ear";
 
+    private static @Nullable Path extracted;
+
     private BrokerEar() {}
 
     /**
-     * The file named by {@code -Dreprise.ear=…}.
+     * Returns the file named by {@code -Dreprise.ear=…}, or else a temporary copy of the EAR in the kit's jar.
      *
-     * @throws IllegalStateException when none is named, or there is no file of that name
+     * @throws IllegalStateException if the file is missing or is not called {@value #NAME}
      */
     public static Path file() {
         @Nullable String named = System.getProperty(PROPERTY);
         if (named == null || named.isBlank()) {
-            throw new IllegalStateException("Which broker? Name the built EAR by -D" + PROPERTY + "=…/" + NAME);
+            return bundled();
         }
         Path file = Path.of(named).toAbsolutePath().normalize();
         if (!Files.isRegularFile(file)) {
@@ -36,5 +41,29 @@ public final class BrokerEar {
             throw new IllegalStateException(file + " must be called " + NAME + ", since the adapter's name begins so");
         }
         return file;
+    }
+
+    private static synchronized Path bundled() {
+        if (extracted == null) {
+            extracted = extract();
+        }
+        return extracted;
+    }
+
+    private static Path extract() {
+        try (InputStream ear = BrokerEar.class.getResourceAsStream(NAME)) {
+            if (ear == null) {
+                throw new IllegalStateException(
+                        NAME + " is not on the class path. Run mvn package, or set -D" + PROPERTY + " to the file");
+            }
+            Path folder = Files.createTempDirectory("reprise-ear");
+            Path file = folder.resolve(NAME);
+            folder.toFile().deleteOnExit();
+            file.toFile().deleteOnExit();
+            Files.copy(ear, file);
+            return file;
+        } catch (IOException failure) {
+            throw new UncheckedIOException("Cannot copy " + NAME + " to a temporary folder", failure);
+        }
     }
 }

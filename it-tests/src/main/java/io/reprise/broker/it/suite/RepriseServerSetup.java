@@ -2,6 +2,7 @@ package io.reprise.broker.it.suite;
 
 import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.it.server.ServerManagement;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.jboss.as.arquillian.api.ServerSetupTask;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Puts the broker on the server of an Arquillian suite, for one test class: {@code @ServerSetup(RepriseServerSetup.class)}.
  *
  * <p>The server gets the MariaDB driver, the broker's datasource, the broker's adapter as the default of message-driven
- * beans, a user for the HTTP API, leave to push to this machine, and {@code broker-ear.ear} (named by {@code -Dreprise.ear=…}). Its configuration must
+ * beans, a user for the HTTP API, leave to push to this machine, and {@code broker-ear.ear} (see {@link BrokerEar#file}). Its configuration must
  * have the messaging subsystem, as {@code standalone-full.xml} has. Afterwards all that is taken away again.
  *
  * <p>The database is a new one on an embedded MariaDB, unless a subclass names another. Arquillian calls it on the test's
@@ -42,6 +43,7 @@ public class RepriseServerSetup implements ServerSetupTask {
 
     @Override
     public final void setup(ManagementClient container, String containerId) throws Exception {
+        Path ear = BrokerEar.file();
         PreparedServer server = new PreparedServer(ServerManagement.over(container.getControllerClient()));
         ApplicationUser user = ApplicationUser.withGeneratedPassword(
                 "suite", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client");
@@ -51,7 +53,7 @@ public class RepriseServerSetup implements ServerSetupTask {
         server.allowPushing();
         server.addUser(user);
         server.reloadIfRequired();
-        server.deployBroker(BrokerEar.file());
+        server.deployBroker(ear);
         RepriseClient connected = new RepriseClient(container.getWebUri(), user.name(), user.password());
         connected.awaitReady(READY_LIMIT);
         client = connected;

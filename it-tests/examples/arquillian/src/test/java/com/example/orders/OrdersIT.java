@@ -1,7 +1,9 @@
-package io.reprise.broker.it.suite;
+package com.example.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.suite.RepriseServerSetup;
 import java.time.Duration;
 import java.util.Map;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -12,7 +14,7 @@ import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
 
-/** The suite of the README's chapter for other people, and what else the kit's words do. */
+/** Runs outside the server and uses the broker through its HTTP API. */
 @ArquillianTest
 @RunAsClient
 @ServerSetup(RepriseServerSetup.class)

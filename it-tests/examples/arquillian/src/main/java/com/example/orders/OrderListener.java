@@ -1,11 +1,11 @@
-package io.reprise.broker.it.suite;
+package com.example.orders;
 
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/** A bean as anybody has one. */
+/** The application under test: consumes every message published below {@code orders/}. */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),
@@ -16,5 +16,7 @@ import jakarta.jms.MessageListener;
 public class OrderListener implements MessageListener {
 
     @Override
-    public void onMessage(Message message) {}
+    public void onMessage(Message message) {
+        System.getLogger("orders").log(System.Logger.Level.INFO, "Received {0}", message);
+    }
 }

@@ -1,7 +1,8 @@
-package io.reprise.broker.it.suite;
+package com.example.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.it.suite.RepriseServerSetup;
 import jakarta.annotation.Resource;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -16,6 +17,7 @@ import org.jboss.shrinkwrap.api.asset.EmptyAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
 
+/** Runs inside the server, where resources can be injected. */
 @ArquillianTest
 @ServerSetup(RepriseServerSetup.class)
 class RepriseServerSetupIT {
