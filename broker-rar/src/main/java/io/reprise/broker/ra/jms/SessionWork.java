@@ -11,8 +11,10 @@ import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.ra.jms.ClientDelivery.State;
 import jakarta.jms.JMSException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +35,7 @@ final class SessionWork {
     private WorkUnit transaction = new WorkUnit();
     private List<ClientDelivery> inTransaction = new ArrayList<>();
     private final Set<ConsumerLink> liveInTransaction = new LinkedHashSet<>();
-    private final Set<PendingOutcome> acknowledging = new LinkedHashSet<>();
+    private final Map<PendingOutcome, ClientDelivery> acknowledging = new LinkedHashMap<>();
 
     SessionWork(MessageVpn vpn, BranchSeat branch, AcknowledgeMode mode, Executor executor) {
         this.vpn = vpn;
@@ -173,10 +175,11 @@ final class SessionWork {
     }
 
     private void acknowledgeLazily(ClientDelivery delivery) {
+        delivery.putInUnit(); // otherwise closing the consumer would give it back as unseen
         PendingOutcome pending = vpn.submit(WorkUnit.acknowledging(delivery.delivery()));
         synchronized (this) {
             presented.remove(delivery);
-            acknowledging.add(pending);
+            acknowledging.put(pending, delivery);
         }
         pending.whenSettled(executor, outcome -> {
             synchronized (this) {
@@ -305,10 +308,11 @@ final class SessionWork {
     void close() {
         rollbackAtClose();
         recover();
-        for (PendingOutcome pending : allAcknowledging()) {
-            if (!(pending.await() instanceof CommitOutcome.Stored)) {
+        for (Map.Entry<PendingOutcome, ClientDelivery> pending : allAcknowledging().entrySet()) {
+            if (!(pending.getKey().await() instanceof CommitOutcome.Stored)) {
                 return;
             }
+            pending.getValue().settle();
         }
     }
 
@@ -324,8 +328,8 @@ final class SessionWork {
         return List.copyOf(presented);
     }
 
-    private synchronized List<PendingOutcome> allAcknowledging() {
-        return List.copyOf(acknowledging);
+    private synchronized Map<PendingOutcome, ClientDelivery> allAcknowledging() {
+        return new LinkedHashMap<>(acknowledging);
     }
 
     private synchronized void forget(ClientDelivery delivery) {

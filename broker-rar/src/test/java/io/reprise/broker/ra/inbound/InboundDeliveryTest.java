@@ -10,6 +10,7 @@ import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
 import io.reprise.broker.ra.environment.ShortTasks;
+import io.reprise.broker.ra.environment.Works;
 import io.reprise.broker.ra.fake.ManualWorks;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedEndpoint;
@@ -119,6 +120,43 @@ class InboundDeliveryTest {
 
         assertThat(received).containsExactly("a");
         assertThat(broker.health("adapter").up()).isTrue();
+    }
+
+    /** A later report could overwrite that of a session which has already lost its queue. */
+    @Test
+    void reportsItselfHealthyBeforeItsSessionsStart() throws Exception {
+        List<Boolean> healthyAtStart = new ArrayList<>();
+        Works recording = new Works() {
+            @Override
+            public void execute(Runnable task) {
+                healthyAtStart.add(broker.health("adapter").up());
+                works.execute(task);
+            }
+
+            @Override
+            public Delayed after(Duration delay, Runnable task) {
+                return works.after(delay, task);
+            }
+
+            @Override
+            public int waiting() {
+                return works.waiting();
+            }
+        };
+        AdapterEnvironment environment = new AdapterEnvironment(
+                engine, recording, TestTransactions.server(), new ShortTasks(works), InstantSource.system());
+        engine.open();
+        works.runAll();
+        new InboundDelivery(environment, this::lookup).activate(bean, spec("q"));
+        works.runAll();
+        assertThat(broker.health("adapter").up()).isFalse();
+        healthyAtStart.clear();
+
+        vpn.createQueue("q");
+        works.elapse();
+        works.runAll();
+
+        assertThat(healthyAtStart).containsOnly(true);
     }
 
     @Test
