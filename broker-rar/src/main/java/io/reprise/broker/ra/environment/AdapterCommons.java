@@ -17,6 +17,7 @@ public final class AdapterCommons {
     private final Activations activations;
     private final Alarms alarms;
     private final Events events;
+    private final PendingSubscriptions pendingSubscriptions = new PendingSubscriptions();
     private int adapters;
 
     AdapterCommons(Broker broker) {
@@ -29,6 +30,10 @@ public final class AdapterCommons {
 
     public BranchRegistry branches() {
         return branches;
+    }
+
+    public PendingSubscriptions pendingSubscriptions() {
+        return pendingSubscriptions;
     }
 
     public AdapterHealth health() {

@@ -67,6 +67,14 @@ public final class EngineAccess {
         return required().commons();
     }
 
+    /** Waits for the {@link PendingSubscriptions}, if the engine has been found. */
+    public void awaitSubscriptions() {
+        Found there = found;
+        if (there != null) {
+            there.commons().pendingSubscriptions().await();
+        }
+    }
+
     private Found required() {
         Found there = found;
         if (closed) {

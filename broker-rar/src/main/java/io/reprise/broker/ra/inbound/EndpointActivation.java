@@ -2,6 +2,7 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ActivationState;
@@ -39,6 +40,7 @@ public final class EndpointActivation implements Activation {
     private final AdapterEnvironment environment;
     private final ActivationStatus status;
     private final ActivationTally tally;
+    private final StartupGrace grace = new StartupGrace();
     private boolean binding;
     private int attempts;
     private int pauses;
@@ -75,6 +77,9 @@ public final class EndpointActivation implements Activation {
                 }
                 commons = there;
                 listedAs = there.activations().enter(name, this);
+                if (endpoint.destination().kind() == EndpointKind.TOPIC_ENDPOINT) {
+                    there.pendingSubscriptions().add(this);
+                }
             }
             there.health().activated();
             environment.works().execute(this::bind);
@@ -100,6 +105,7 @@ public final class EndpointActivation implements Activation {
         }
         endpoint.release();
         if (told != null) {
+            told.pendingSubscriptions().remove(this);
             told.activations().leave(listedAs);
             clearAlarms();
             told.alarms().clear(AlarmCode.DESTINATION_SPLIT, vpn(), name, environment.clock().instant());
@@ -264,16 +270,27 @@ public final class EndpointActivation implements Activation {
             binding = true;
             next = null;
         }
+        boolean starting = false;
         try {
-            bind(environment.engine().broker());
+            Broker broker = environment.engine().broker();
+            starting = grace.shouldWait(broker, vpn());
+            if (starting) {
+                health().troubled(name, endpoint.destination() + ": the VPN is starting");
+                return;
+            }
+            bind(broker);
         } catch (RuntimeException e) {
             failed(e);
         } finally {
             synchronized (this) {
                 binding = false;
+                if (starting) {
+                    next = environment.works().after(StartupGrace.POLL_INTERVAL, this::bind);
+                }
                 notifyAll();
             }
         }
+        there().pendingSubscriptions().remove(this);
     }
 
     private void bind(Broker broker) {

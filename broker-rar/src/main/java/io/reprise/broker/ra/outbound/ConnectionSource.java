@@ -97,6 +97,11 @@ final class ConnectionSource {
     }
 
     private void awaitStart(Login given) throws JMSException {
+        awaitVpn(given);
+        environment().engine().awaitSubscriptions();
+    }
+
+    private void awaitVpn(Login given) throws JMSException {
         if (waitIsOver) {
             return;
         }

@@ -146,6 +146,20 @@ class BeanSettingsTest {
     }
 
     @Test
+    void holdsNewConnectionsBackUntilATopicBeanHasSubscribed() throws Exception {
+        works.runAll();
+        RepriseActivationSpec spec = new RepriseActivationSpec();
+        spec.setDestination("news");
+        spec.setDestinationType("Topic");
+
+        inbound.activate(bean, spec);
+        assertThat(engine.commons().pendingSubscriptions().isEmpty()).isFalse();
+
+        works.runAll();
+        assertThat(engine.commons().pendingSubscriptions().isEmpty()).isTrue();
+    }
+
+    @Test
     void followsATopicThatIsBoundAfterTheBeanStarted() throws Exception {
         deploy("destination=java:/topic/Late destinationType=Topic");
 

@@ -57,6 +57,13 @@ final class DeclaredDestinationTest extends ClientFixture {
     }
 
     @Test
+    void acceptsTheNameThatWildFlyGeneratesWithoutDestinationName() throws JMSException {
+        send(() -> "shop_shop_shop_java:app/jms/orders");
+
+        assertThat(vpn.queue("shop_shop_shop_java:app/jms/orders").waiting()).hasSize(1);
+    }
+
+    @Test
     void createsNothingForAMisspeltName() {
         assertThatThrownBy(() -> send(session.createQueue("invoces"))).isInstanceOf(InvalidDestinationException.class);
 

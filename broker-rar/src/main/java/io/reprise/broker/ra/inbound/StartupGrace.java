@@ -1,0 +1,31 @@
+package io.reprise.broker.ra.inbound;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.vpn.Broker;
+import java.time.Duration;
+
+/**
+ * The first 30 seconds of an activation, in which a starting VPN is not a failure. Waiting also lets the definitions file create a
+ * queue before the bean creates it with default settings. One thread at a time.
+ */
+final class StartupGrace {
+    static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    private long pollsLeft = Duration.ofSeconds(30).dividedBy(POLL_INTERVAL);
+
+    /** Whether to ask again after {@link #POLL_INTERVAL} instead of binding. Once false, it stays false. */
+    boolean shouldWait(Broker broker, String vpn) {
+        pollsLeft = pollsLeft > 0 && isStarting(broker, vpn) ? pollsLeft - 1 : 0;
+        return pollsLeft > 0;
+    }
+
+    private static boolean isStarting(Broker broker, String vpn) {
+        try {
+            broker.requireStarted(vpn);
+            return false;
+        } catch (BrokerException e) {
+            return e.code() == ErrorCode.VPN_STARTING;
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.reprise.broker.it.adapter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.it.adapter.probe.ArtemisApplication;
+import io.reprise.broker.it.adapter.probe.LegacyInvalid;
+import io.reprise.broker.it.adapter.probe.LegacyReader;
+import io.reprise.broker.it.adapter.probe.LegacyWorker;
+import io.reprise.broker.it.server.ServerConfiguration;
+import io.reprise.broker.it.server.WildFlyServer;
+import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.suite.SuiteServer;
+import io.reprise.broker.it.suite.SuiteUsers;
+import io.reprise.broker.it.suite.TestSchema;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** An application written for Artemis, after a cold start of a server where Artemis keeps the standard factories. */
+@Tag("system")
+class BesideArtemisIT {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private static WildFlyServer server;
+    private static RepriseClient client;
+    private static ProbeApplication application;
+
+    @BeforeAll
+    static void deployAndRestart() {
+        server = WildFlyServer.create(SuiteServer.settings(Path.of("target", "it", "beside-artemis"), TestSchema.create())
+                .withConfiguration(ServerConfiguration.reprise().withArtemis()));
+        server.start();
+        SuiteServer.install(server.management());
+        application = new ProbeApplication(server::management, server.httpUri(), "legacy").deploy(ArtemisApplication.class, LegacyWorker.class, LegacyReader.class, LegacyInvalid.class);
+        server.stop();
+        server.start();
+        client = new RepriseClient(server.httpUri(), SuiteUsers.SUITE.name(), SuiteUsers.SUITE.password());
+        await().atMost(TIMEOUT).ignoreExceptions().until(() -> client.temporaryTopicEndpoints() == 1);
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @Test
+    void bootsWithAnInvalidBeanAndReportsIt() {
+        assertThat(client.alarms("activation-invalid")).singleElement().asString().contains("maxSession = 'many'");
+    }
+
+    @Test
+    void raisesNoAlarmForAStartingBroker() throws IOException {
+        assertThat(Files.readAllLines(server.log())).noneMatch(line -> line.contains("activation-unbound") && line.contains("starting"));
+    }
+
+    @Test
+    void createsAQueueByNameOnlyIfTheServerDeclaresIt() {
+        assertThat(application.get("send?do=spare")).isEqualTo("sent");
+        assertThat(application.get("send?do=spear")).contains("InvalidDestination");
+
+        assertThat(client.depth("spare")).isEqualTo(1);
+        assertThat(client.hasQueue("spear")).isFalse();
+    }
+
+    @Test
+    void deadLettersAsTheBeanSpecifies() {
+        application.get("send?do=work");
+
+        await().atMost(TIMEOUT).ignoreExceptions().until(() -> client.depth("failed") == 1);
+        assertThat(application.awaitSeen("Worker", 2)).hasSize(2);
+    }
+
+    @Test
+    void deliversDuplicatesAndWarnsOnce() throws IOException {
+        application.get("send?do=news");
+        application.get("send?do=news");
+
+        assertThat(application.awaitSeen("Reader", 2)).hasSize(2);
+        assertThat(Files.readAllLines(server.log())).filteredOn(line -> line.contains("_AMQ_DUPL_ID")).hasSize(1);
+    }
+
+    @Test
+    void namesEveryRouteToArtemis() {
+        assertThat(application.get("send?do=work&artemis=true")).isEqualTo("sent");
+
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(client.alarms("destination-split"))
+                .satisfiesExactlyInAnyOrder(
+                        queue -> assertThat(queue).contains("queue 'work'", "java:/JmsXA", "legacy.war", "waiting in Artemis: 1"),
+                        topic -> assertThat(topic).contains("connectionFactoryLookup", "reprise.mode=replace")));
+    }
+}

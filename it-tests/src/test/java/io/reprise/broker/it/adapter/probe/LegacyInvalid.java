@@ -1,0 +1,17 @@
+package io.reprise.broker.it.adapter.probe;
+
+import jakarta.ejb.ActivationConfigProperty;
+import jakarta.ejb.MessageDriven;
+import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
+
+/** Cannot be activated. */
+@MessageDriven(activationConfig = {
+        @ActivationConfigProperty(propertyName = "destination", propertyValue = "work"),
+        @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "many")})
+public class LegacyInvalid implements MessageListener {
+    @Override
+    public void onMessage(Message message) {
+        Seen.add("Invalid called");
+    }
+}
