@@ -51,7 +51,7 @@ public record ActivationSettings(
         }
         if (resolved.source() != ResolvedDestination.Source.ENDPOINT
                 && (endpoint.accessType().isPresent() || endpoint.deadMessageQueue().isPresent())) {
-            warnings.add("accessType and DLQJNDIName are ignored: the subscription is not durable");
+            warnings.add("accessType and dLQJNDIName are ignored: the subscription is not durable");
         }
         return warnings;
     }

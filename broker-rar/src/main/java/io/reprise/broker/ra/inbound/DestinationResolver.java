@@ -68,7 +68,7 @@ public final class DestinationResolver {
         }
     }
 
-    /** Resolves the queue that {@code DLQJNDIName} names. */
+    /** Resolves the queue that {@code dLQJNDIName} names. */
     Named deadMessageQueue(String name) throws InvalidPropertyException {
         return lookedUp(new ActivationSettings.Destination(name, EndpointKind.QUEUE, true));
     }

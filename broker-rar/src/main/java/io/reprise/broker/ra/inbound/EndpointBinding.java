@@ -153,7 +153,7 @@ final class EndpointBinding {
                     || queue.name().equals(ArtemisNames.DEAD_LETTER_QUEUE);
             return new DeclaredQueues(vpn).provide(queue.name(), declared);
         } catch (InvalidPropertyException e) {
-            throw new BrokerException(ErrorCode.INVALID_PARAMETER, "DLQJNDIName = '" + jndiName + "' is not a queue", e);
+            throw new BrokerException(ErrorCode.INVALID_PARAMETER, "dLQJNDIName = '" + jndiName + "' is not a queue", e);
         }
     }
 }

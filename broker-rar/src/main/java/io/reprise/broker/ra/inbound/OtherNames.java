@@ -72,27 +72,27 @@ public abstract class OtherNames {
     }
 
     public void setDLQMaxResent(String value) {
-        give("DLQMaxResent", value);
+        give("dLQMaxResent", value);
     }
 
     public void setDLQJNDIName(String value) {
-        give("DLQJNDIName", value);
+        give("dLQJNDIName", value);
     }
 
     public void setDLQHandler(String value) {
-        give("DLQHandler", value);
+        give("dLQHandler", value);
     }
 
     public void setDLQUser(String value) {
-        give("DLQUser", value);
+        give("dLQUser", value);
     }
 
     public void setDLQPassword(String value) {
-        give("DLQPassword", value);
+        give("dLQPassword", value);
     }
 
     public void setDLQClientID(String value) {
-        give("DLQClientID", value);
+        give("dLQClientID", value);
     }
 
     public void setConnectorClassName(String value) {

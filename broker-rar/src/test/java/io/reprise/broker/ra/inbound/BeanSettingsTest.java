@@ -73,8 +73,8 @@ class BeanSettingsTest {
         "destination=other, destinationLookup is set",
         "useJNDI=false, treated as",
         "maxSession=0, treated as",
-        "useDLQ=false DLQMaxResent=3, useDLQ is false",
-        "DLQPassword=secret, ***"
+        "useDLQ=false dLQMaxResent=3, useDLQ is false",
+        "dLQPassword=secret, ***"
     })
     void runsWithAWarningWhereArtemisRuns(String properties, String warning) throws Exception {
         ActivationSettings settings = deploy("destinationLookup=java:/orders " + properties).settings();
@@ -85,7 +85,7 @@ class BeanSettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"maxSession=many", "messageSelector=(", "destinationType=Topic", "accessType=any", "DLQMaxResent=x"})
+    @ValueSource(strings = {"maxSession=many", "messageSelector=(", "destinationType=Topic", "accessType=any", "dLQMaxResent=x"})
     void reportsInvalidSettingsWithoutFailingTheDeployment(String property) throws Exception {
         RepriseActivationSpec spec = deploy("destination=java:/orders " + property);
 
@@ -114,8 +114,8 @@ class BeanSettingsTest {
     @CsvSource({
         "useDLQ=true, 0, 10, #DEAD_MSG_QUEUE",
         "useDLQ=true, 3, 3, #DEAD_MSG_QUEUE",
-        "DLQMaxResent=1 DLQJNDIName=queue/DLQ, 3, 2, #DEAD_MSG_QUEUE",
-        "DLQJNDIName=java:/orders, 0, 10, orders"
+        "dLQMaxResent=1 dLQJNDIName=queue/DLQ, 3, 2, #DEAD_MSG_QUEUE",
+        "dLQJNDIName=java:/orders, 0, 10, orders"
     })
     void appliesTheDeadLetterProperties(String properties, int endpointLimit, int limit, String target) throws Exception {
         vpn.createQueue("q").set("maxRedelivery", endpointLimit);

@@ -12,7 +12,7 @@ import jakarta.servlet.http.HttpServletRequest;
 
 /** An application with its own Artemis destinations and connection factory. {@code ?do=} names the queue to send to. */
 @WebServlet("/send")
-@JMSConnectionFactoryDefinition(name = "java:app/jms/Own")
+@JMSConnectionFactoryDefinition(name = "java:app/jms/Own", properties = "connectors=in-vm")
 @JMSDestinationDefinition(name = "java:app/jms/Work", interfaceName = "jakarta.jms.Queue", destinationName = "work")
 @JMSDestinationDefinition(name = "java:app/jms/Failed", interfaceName = "jakarta.jms.Queue", destinationName = "failed")
 @JMSDestinationDefinition(name = "java:app/jms/Spare", interfaceName = "jakarta.jms.Queue", destinationName = "spare")

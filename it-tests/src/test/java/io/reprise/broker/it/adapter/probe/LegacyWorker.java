@@ -10,7 +10,7 @@ import jakarta.jms.MessageListener;
         @ActivationConfigProperty(propertyName = "destinationLookup", propertyValue = "java:app/jms/Work"),
         @ActivationConfigProperty(propertyName = "subscriptionDurability", propertyValue = "Durable"),
         @ActivationConfigProperty(propertyName = "useDLQ", propertyValue = "true"),
-        @ActivationConfigProperty(propertyName = "DLQMaxResent", propertyValue = "1"),
+        @ActivationConfigProperty(propertyName = "dLQMaxResent", propertyValue = "1"),
         @ActivationConfigProperty(propertyName = "dLQJNDIName", propertyValue = "java:app/jms/Failed")})
 public class LegacyWorker implements MessageListener {
     @Override
