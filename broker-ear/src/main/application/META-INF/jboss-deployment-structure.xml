@@ -3,6 +3,10 @@
   <!-- The adapter looks the engine up by the interfaces in lib/ alone and doesn't rely on seeing the EJB jar. -->
   <ear-subdeployments-isolated>true</ear-subdeployments-isolated>
   <sub-deployment name="broker-ejb.jar">
+    <!-- The engine must not depend on the default connection factory, which in replace mode is bound after it starts. -->
+    <exclude-subsystems>
+      <subsystem name="messaging-activemq"/>
+    </exclude-subsystems>
     <dependencies>
       <!-- The engine makes its EntityManagerFactory itself, from the server's Hibernate (LOG.md L29). -->
       <module name="org.hibernate"/>

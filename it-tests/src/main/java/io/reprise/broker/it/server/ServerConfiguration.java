@@ -17,14 +17,29 @@ import org.jspecify.annotations.Nullable;
  * @param artemis whether the server's own Artemis broker stays, on its journal, as the benchmark's peer
  * @param microProfileHealth whether the server has MicroProfile Health, which its management then answers to everybody
  * @param datasources further datasources, for applications
+ * @param replace whether the default connection factory, {@code java:/JmsXA} and {@code java:/ConnectionFactory} are Reprise's
  */
 public record ServerConfiguration(
-        boolean prepared, boolean artemis, boolean microProfileHealth, List<ApplicationDatasource> datasources) {
+        boolean prepared, boolean artemis, boolean microProfileHealth, List<ApplicationDatasource> datasources, boolean replace) {
 
     static final String FILE = "standalone-full.xml";
 
     public ServerConfiguration {
+        if (replace && !(prepared && artemis)) {
+            throw new IllegalArgumentException("Replace mode needs a prepared server with Artemis, which defines the destinations");
+        }
         datasources = List.copyOf(datasources);
+    }
+
+    /** A configuration that leaves the standard connection factories alone. */
+    public ServerConfiguration(
+            boolean prepared, boolean artemis, boolean microProfileHealth, List<ApplicationDatasource> datasources) {
+        this(prepared, artemis, microProfileHealth, datasources, false);
+    }
+
+    /** Reprise with {@code reprise.mode=replace}, for unmodified applications. Deploy the broker before them. */
+    public static ServerConfiguration replacingArtemis() {
+        return new ServerConfiguration(true, true, false, List.of(), true);
     }
 
     /** Reprise alone. */
@@ -39,18 +54,18 @@ public record ServerConfiguration(
 
     /** Beside it the server's own Artemis: its adapter {@code activemq-ra.rar}, its factory {@code java:/JmsXA}. */
     public ServerConfiguration withArtemis() {
-        return new ServerConfiguration(prepared, true, microProfileHealth, datasources);
+        return new ServerConfiguration(prepared, true, microProfileHealth, datasources, replace);
     }
 
     /** With MicroProfile Health, as {@code docs/operations.md} has it. */
     public ServerConfiguration withMicroProfileHealth() {
-        return new ServerConfiguration(prepared, artemis, true, datasources);
+        return new ServerConfiguration(prepared, artemis, true, datasources, replace);
     }
 
     public ServerConfiguration with(ApplicationDatasource datasource) {
         List<ApplicationDatasource> all = new ArrayList<>(datasources);
         all.add(datasource);
-        return new ServerConfiguration(prepared, artemis, microProfileHealth, all);
+        return new ServerConfiguration(prepared, artemis, microProfileHealth, all, replace);
     }
 
     /** The commands for an embedded server; equal configurations give equal texts. */
@@ -65,6 +80,9 @@ public record ServerConfiguration(
             parts.add(resource("driver.cli"));
             parts.addAll(SetupScript.read().commands());
             parts.add(resource("console.cli"));
+        }
+        if (replace) {
+            parts.addAll(SetupScript.read().replaceCommands());
         }
         parts.add(resource("slim.cli"));
         if (microProfileHealth) {

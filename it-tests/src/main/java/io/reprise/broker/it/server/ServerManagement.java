@@ -28,7 +28,7 @@ public final class ServerManagement implements AutoCloseable {
     }
 
     /** Connects to a server of this machine and this user; the first call opens the connection. */
-    static ServerManagement connect(int port) {
+    public static ServerManagement connect(int port) {
         return new ServerManagement(
                 ModelControllerClient.Factory.create(new ModelControllerClientConfiguration.Builder()
                         .setHostName("127.0.0.1")

@@ -15,16 +15,24 @@ public final class SetupScript {
     private static final Pattern ARGUMENT = Pattern.compile("([a-z-]+)=(?:\"([^\"]*)\"|([^,]*))(?:, |$)");
 
     private final List<String> commands;
+    private final List<String> replaceCommands;
 
-    private SetupScript(List<String> commands) {
-        this.commands = commands;
+    private SetupScript(List<String> lines) {
+        this.commands = lines.subList(lines.indexOf("batch reprise") + 1, lines.indexOf("run-batch"));
+        this.replaceCommands = lines.subList(lines.indexOf("batch") + 1, lines.indexOf("holdback-batch reprise"));
     }
 
     /** The one on the class path. */
     public static SetupScript read() {
-        List<String> lines =
-                ServerConfiguration.resource("reprise-setup.cli").lines().toList();
-        return new SetupScript(lines.subList(lines.indexOf("batch") + 1, lines.indexOf("run-batch")));
+        return new SetupScript(ServerConfiguration.resource("reprise-setup.cli")
+                .lines()
+                .map(String::strip)
+                .toList());
+    }
+
+    /** The additional commands of {@code reprise.mode=replace}, except those for the deployed driver. */
+    List<String> replaceCommands() {
+        return replaceCommands.stream().filter(line -> !line.startsWith("/deployment-overlay=reprise-driver")).toList();
     }
 
     /** What it does in its batch, but for the driver, which the kit brings as a module. */
