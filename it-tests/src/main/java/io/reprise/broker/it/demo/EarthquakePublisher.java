@@ -1,10 +1,9 @@
 package io.reprise.broker.it.demo;
 
-import jakarta.annotation.Resource;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
-import jakarta.jms.ConnectionFactory;
+import jakarta.inject.Inject;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
@@ -24,8 +23,8 @@ public class EarthquakePublisher {
     static final String RUN = "run";
     static final String NUMBER = "number";
 
-    @Resource(lookup = "java:/jms/RepriseConnectionFactory")
-    private ConnectionFactory connections;
+    @Inject
+    private JMSContext context;
 
     /**
      * Publishes all events in the order of the file, numbered from 1.
@@ -35,11 +34,10 @@ public class EarthquakePublisher {
      */
     @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
     public int publish(String run) throws IOException, JMSException {
-        try (BufferedReader events = week();
-                JMSContext context = connections.createContext()) {
+        try (BufferedReader events = week()) {
             int number = 0;
             for (Iterator<String> lines = events.lines().iterator(); lines.hasNext(); ) {
-                send(context, run, ++number, lines.next());
+                send(run, ++number, lines.next());
             }
             return number;
         }
@@ -48,13 +46,12 @@ public class EarthquakePublisher {
     /** Publishes the first event of the week again, with another number. */
     @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
     public void publishOne(String run, int number) throws IOException, JMSException {
-        try (BufferedReader events = week();
-                JMSContext context = connections.createContext()) {
-            send(context, run, number, events.readLine());
+        try (BufferedReader events = week()) {
+            send(run, number, events.readLine());
         }
     }
 
-    private static void send(JMSContext context, String run, int number, String line) throws JMSException {
+    private void send(String run, int number, String line) throws JMSException {
         Earthquake event = Earthquake.parse(line);
         TextMessage message = context.createTextMessage(event.json());
         message.setStringProperty(RUN, run);

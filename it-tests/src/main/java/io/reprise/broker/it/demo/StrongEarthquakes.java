@@ -3,21 +3,23 @@ package io.reprise.broker.it.demo;
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
 import jakarta.inject.Inject;
+import jakarta.jms.JMSDestinationDefinition;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
 /** Receives earthquakes of magnitude 5 and more, of any network. */
+@JMSDestinationDefinition(name = StrongEarthquakes.JNDI_NAME, interfaceName = "jakarta.jms.Queue", destinationName = StrongEarthquakes.QUEUE)
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),
-            @ActivationConfigProperty(propertyName = "destination", propertyValue = StrongEarthquakes.QUEUE),
-            @ActivationConfigProperty(propertyName = "subscriptions", propertyValue = "quakes/*/earthquake/strong"),
-            @ActivationConfigProperty(propertyName = "autoCreate", propertyValue = "true"),
+            @ActivationConfigProperty(propertyName = "destinationLookup", propertyValue = StrongEarthquakes.JNDI_NAME),
+            // One session keeps the order. The standard has no property for this; Artemis uses the same one.
             @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "1")
         })
 public class StrongEarthquakes implements MessageListener {
 
     public static final String QUEUE = "earthquakes-strong";
+    static final String JNDI_NAME = "java:app/jms/" + QUEUE;
 
     @Inject
     private Receipts receipts;

@@ -1,6 +1,6 @@
 /**
- * The demonstration: an application as anybody could write it, plain Jakarta Messaging, without a class of the broker. A
- * week of earthquakes is published on topics; two message-driven beans receive them from two queues.
+ * The demonstration. {@code demo.war} is a standard Jakarta EE application that publishes a week of earthquakes to topics and
+ * consumes from two queues that it defines. {@code late.war} adds a bean that uses Reprise's activation properties for replay.
  */
 @NullMarked
 package io.reprise.broker.it.demo;

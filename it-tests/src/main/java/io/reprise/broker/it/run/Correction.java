@@ -37,8 +37,8 @@ final class Correction {
     }
 
     void run(Counts counts) {
-        counts.add("attracted by " + MISSPELT, client.depth(QUEUE), 0);
-        out.println("Correction: " + QUEUE + " now attracts " + RIGHT + "; replaying to it what came since " + since);
+        counts.add("matched by " + MISSPELT, client.depth(QUEUE), 0);
+        out.println("Correction: " + QUEUE + " now subscribes to " + RIGHT + "; replaying the messages published since " + since);
         client.unsubscribe(QUEUE, MISSPELT);
         client.subscribe(QUEUE, RIGHT);
         long foreseen = client.startReplay(QUEUE, Map.of("fromTime", since, "dryRun", true))
@@ -46,7 +46,7 @@ final class Correction {
                 .asLong();
         client.startReplay(QUEUE, Map.of("fromTime", since));
         client.awaitReplayed(QUEUE, LIMIT);
-        counts.add("foreseen by a dry run of the replay", foreseen, DemonstrationResult.STRONG);
+        counts.add("predicted by a dry run of the replay", foreseen, DemonstrationResult.STRONG);
         counts.add("replayed to the corrected queue", client.depth(QUEUE), DemonstrationResult.STRONG);
     }
 }

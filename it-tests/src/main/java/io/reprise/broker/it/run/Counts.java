@@ -42,7 +42,7 @@ final class Counts {
         out.println();
         out.println(String.format("%-44s %9s  %9s", "", "counted", "expected"));
         counts.forEach(count -> out.println(count.line()));
-        out.println("each queue in the order of publishing: " + (inOrder ? "yes" : "NO"));
+        out.println("every queue delivered in publish order: " + (inOrder ? "yes" : "NO"));
         remarks.forEach(out::println);
     }
 

@@ -41,7 +41,7 @@ final class Demonstration {
         correction.run(counts);
         stocks.run(counts);
         counts.print(out);
-        out.println(counts.match() ? "Demonstration: every count matches" : "Demonstration: FAILED, a count is off");
+        out.println(counts.match() ? "Demonstration: every count matches" : "Demonstration: FAILED, see the counts above");
         return counts.match();
     }
 }

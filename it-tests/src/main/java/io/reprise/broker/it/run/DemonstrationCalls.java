@@ -30,13 +30,13 @@ final class DemonstrationCalls {
         try {
             HttpResponse<Stream<String>> response = http.send(request, BodyHandlers.ofLines());
             if (response.statusCode() != 200) {
-                throw new IllegalStateException(method + " " + path + " was answered " + response.statusCode());
+                throw new IllegalStateException(method + " " + path + " returned HTTP " + response.statusCode());
             }
             try (Stream<String> lines = response.body()) {
                 return handOver(lines.iterator(), line);
             }
         } catch (IOException failure) {
-            throw new UncheckedIOException("The demonstration doesn't answer: " + failure.getMessage(), failure);
+            throw new UncheckedIOException("The demonstration did not respond: " + failure.getMessage(), failure);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("The demonstration was interrupted", interrupted);

@@ -27,10 +27,10 @@ final class KeptLog {
         if (kept.isPresent()) {
             client.changeReplayLog(
                     kept.get(), Map.of("ingressEnabled", true, "egressEnabled", true, "topicFilterEnabled", false));
-            out.println("Replay log: '" + kept.get() + "' is on; what it holds of earlier runs will be replayed too");
+            out.println("Replay log: '" + kept.get() + "' is enabled; messages from earlier runs will be replayed too");
         } else {
             client.createReplayLog(NAME, Map.of("maxSpoolUsage", QUOTA_MB));
-            out.println("Replay log: '" + NAME + "' is created and on, " + QUOTA_MB + " MB");
+            out.println("Replay log: '" + NAME + "' created with a quota of " + QUOTA_MB + " MB");
         }
     }
 }

@@ -36,20 +36,20 @@ final class LateJoining {
 
     void run(String run, Counts counts) {
         out.println("Late joiner: deploying " + LateArchive.NAME
-                + ", whose bean wants everything replayed (replayFrom=beginning):");
+                + ", whose bean requests a full replay (replayFrom=beginning):");
         management.deploy(LateArchive.create());
         LateResult replayed = receive(run, DemonstrationResult.EVENTS);
         counts.add("replayed to the late joiner", replayed.received(), DemonstrationResult.EVENTS);
         counts.order(replayed.inOrder());
         if (replayed.ofEarlierRuns() > 0) {
-            counts.remark("before them the late joiner got what the log had kept of earlier runs: "
+            counts.remark("messages from earlier runs replayed to the late joiner: "
                     + replayed.ofEarlierRuns());
         }
-        out.println("Late joiner: one more is published, live:");
+        out.println("Late joiner: publishing one live message:");
         int number = DemonstrationResult.EVENTS + 1;
         calls.call("POST", "/demo/live?run=" + run + "&number=" + number, out::println);
         counts.add(
-                "received by the late joiner live, afterwards", receive(run, 1).received(), 1);
+                "received live by the late joiner", receive(run, 1).received(), 1);
     }
 
     private LateResult receive(String run, int count) {

@@ -16,7 +16,7 @@ final class Publishing {
 
     void run(String run, Counts counts) {
         out.println("Demonstration: publishing " + DemonstrationResult.EVENTS
-                + " earthquakes; what the two beans receive:");
+                + " earthquakes; the two beans receive:");
         String last = calls.call("POST", "/demo/run?run=" + run, out::println);
         if (DemonstrationResult.isResult(last)) {
             count(DemonstrationResult.parse(last), counts);
@@ -27,11 +27,11 @@ final class Publishing {
 
     private static void count(DemonstrationResult result, Counts counts) {
         counts.add("published", result.published(), DemonstrationResult.EVENTS);
-        counts.add("received by all", result.all(), DemonstrationResult.EVENTS);
-        counts.add("received by strong", result.strong(), DemonstrationResult.STRONG);
+        counts.add("received from earthquakes-all", result.all(), DemonstrationResult.EVENTS);
+        counts.add("received from earthquakes-strong", result.strong(), DemonstrationResult.STRONG);
         counts.order(result.inOrder());
         if (result.ofEarlierRuns() > 0) {
-            counts.remark("besides, messages left by an interrupted earlier run: " + result.ofEarlierRuns());
+            counts.remark("messages left by an interrupted earlier run: " + result.ofEarlierRuns());
         }
     }
 }

@@ -12,8 +12,14 @@ import java.util.Properties;
  * @param databasePort {@code run.db.port}: default 0, a free one
  * @param heapMb {@code run.heap}: the server's heap in MB; default 512
  * @param exit {@code run.exit}: end after the demonstration; default false
+ * @param jvmArgs {@code run.jvm.args}: further options for the server's JVM, separated by spaces; default none
  */
-record RunOptions(Path data, int httpPort, int managementPort, int databasePort, int heapMb, boolean exit) {
+record RunOptions(Path data, int httpPort, int managementPort, int databasePort, int heapMb, boolean exit, String jvmArgs) {
+
+    /** All options for the server's JVM. */
+    String[] serverOptions() {
+        return ("-Xmx" + heapMb + "m " + jvmArgs).strip().split("\\s+", -1);
+    }
 
     /**
      * Reads them.
@@ -31,7 +37,8 @@ record RunOptions(Path data, int httpPort, int managementPort, int databasePort,
                 number(properties, "run.management.port", 0, 0, 65_535),
                 number(properties, "run.db.port", 0, 0, 65_535),
                 number(properties, "run.heap", 512, 128, 65_536),
-                flag(properties, "run.exit"));
+                flag(properties, "run.exit"),
+                properties.getProperty("run.jvm.args", ""));
     }
 
     private static int number(Properties properties, String name, int otherwise, int least, int most) {

@@ -6,6 +6,7 @@ import io.reprise.broker.it.demo.AllEarthquakes;
 import io.reprise.broker.it.demo.DemonstrationArchive;
 import io.reprise.broker.it.demo.StrongEarthquakes;
 import io.reprise.broker.it.server.ApplicationUser;
+import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.server.ServerSettings;
 import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.suite.BrokerEar;
@@ -13,6 +14,7 @@ import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SubjectClient;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,11 +67,11 @@ final class Stack {
                 + "/rest/subscribe?subject=/Stocks/%3E'");
         out.println("  publish     curl -u " + ADMIN.name() + ":" + ADMIN.password() + " -d 130 '" + root
                 + "/rest/produce?subject=/Stocks/NYSE/IBM'");
-        out.println("  again       curl -X POST " + running.httpUri() + "/demo/run");
+        out.println("  rerun demo  curl -X POST " + running.httpUri() + "/demo/run");
         out.println("  server log  " + running.log());
         out.println("  database    " + runningDatabase.jdbcUrl() + ", user " + runningDatabase.user() + ", password "
                 + runningDatabase.password());
-        out.println("Ctrl-C ends it.");
+        out.println("Press Ctrl-C to stop.");
     }
 
     /** Stops the server, then the database; a second call waits for the first and does nothing. */
@@ -110,12 +112,13 @@ final class Stack {
 
     private synchronized WildFlyServer startServer(RunOptions options, EmbeddedMariaDb startedDatabase) {
         requireOpen();
-        out.println("Server: starting WildFly (the first time it is configured) …");
+        out.println("Server: starting WildFly with Reprise in place of Artemis …");
         WildFlyServer created =
                 WildFlyServer.create(ServerSettings.in(options.data().resolve("server"))
+                        .withConfiguration(ServerConfiguration.replacingArtemis())
                         .withData(options.data().resolve("server-data"), "run")
                         .withPorts(options.httpPort(), options.managementPort())
-                        .withJavaOptions("-Xmx" + options.heapMb() + "m")
+                        .withJavaOptions(options.serverOptions())
                         .withDatabase(startedDatabase)
                         .withUser(ADMIN));
         server = created;
@@ -126,7 +129,7 @@ final class Stack {
 
     private void requireOpen() {
         if (closed) {
-            throw new IllegalStateException("it was stopped");
+            throw new IllegalStateException("startup was interrupted");
         }
     }
 
@@ -138,8 +141,19 @@ final class Stack {
         out.println("Broker: ready");
         out.println("Demonstration: deploying " + DemonstrationArchive.NAME + " …");
         running.management().deploy(DemonstrationArchive.create());
-        client.awaitConsumers(AllEarthquakes.QUEUE, 1, READY_LIMIT);
-        client.awaitConsumers(StrongEarthquakes.QUEUE, 1, READY_LIMIT);
+        subscribe(client, AllEarthquakes.QUEUE, "quakes/>");
+        subscribe(client, StrongEarthquakes.QUEUE, "quakes/*/earthquake/strong");
         return client;
+    }
+
+    /** Routing topics to the application's queues is an administrator's task. An earlier run may have done it already. */
+    private void subscribe(RepriseClient client, String queue, String filter) {
+        client.awaitConsumers(queue, 1, READY_LIMIT);
+        boolean subscribed = client.configure("GET", "queues/" + queue + "/subscriptions", Map.of()).asList().stream()
+                .anyMatch(subscription -> subscription.get("subscriptionTopic").asString().equals(filter));
+        if (!subscribed) {
+            client.subscribe(queue, filter);
+        }
+        out.println("Demonstration: queue " + queue + " subscribes to " + filter);
     }
 }

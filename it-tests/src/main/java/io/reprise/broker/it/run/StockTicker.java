@@ -21,28 +21,28 @@ final class StockTicker {
 
     void run(Counts counts) {
         StockPrices prices = StockPrices.read();
-        out.println("Stocks: publishing " + prices.earlier().size() + " prices of "
+        out.println("Stocks: publishing " + prices.earlier().size() + " retained prices of "
                 + prices.newest().size()
-                + " shares, retained, on /Stocks/<market>/<symbol>; then somebody subscribes to " + FILTER + ":");
+                + " shares to /Stocks/<market>/<symbol>, then subscribing to " + FILTER + ":");
         prices.earlier().forEach(price -> subjects.publish(price.subject(), price.text()));
         try (LiveStream stream = subjects.stream(FILTER)) {
             int snapshots = show(stream, "SNAPSHOT", prices.newest().size());
             stream.next();
-            out.println("Stocks: the next price of each is published, live:");
+            out.println("Stocks: publishing one live update per share:");
             prices.newest().forEach(price -> subjects.publish(price.subject(), price.text()));
             int updates = show(stream, "UPDATE", prices.newest().size());
             counts.add(
-                    "last prices a late subscriber got",
+                    "snapshots received by a late subscriber",
                     snapshots,
                     prices.newest().size());
             counts.add(
-                    "prices it got live, afterwards", updates, prices.newest().size());
+                    "live updates received", updates, prices.newest().size());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            counts.fail("the stocks were interrupted");
+            counts.fail("the stock demonstration was interrupted");
         }
         counts.add(
-                "shares whose last price is kept",
+                "shares with a retained last price",
                 kept(prices.newest()),
                 prices.newest().size());
     }

@@ -35,7 +35,7 @@ class CountsTest {
         counts.order(true);
 
         assertThat(counts.match()).isFalse();
-        assertThat(printed()).contains("in the order of publishing: NO");
+        assertThat(printed()).contains("in publish order: NO");
     }
 
     @Test

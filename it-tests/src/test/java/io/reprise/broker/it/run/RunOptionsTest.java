@@ -18,7 +18,7 @@ class RunOptionsTest {
         RunOptions options = RunOptions.of(given);
 
         assertThat(options)
-                .isEqualTo(new RunOptions(Path.of("/home/ada/.local/share/reprise"), 8080, 0, 0, 512, false));
+                .isEqualTo(new RunOptions(Path.of("/home/ada/.local/share/reprise"), 8080, 0, 0, 512, false, ""));
     }
 
     @Test
@@ -29,8 +29,10 @@ class RunOptionsTest {
         given.setProperty("run.db.port", "3307");
         given.setProperty("run.heap", "1024");
         given.setProperty("run.exit", "true");
+        given.setProperty("run.jvm.args", "-Da=1  -Db=2");
 
-        assertThat(RunOptions.of(given)).isEqualTo(new RunOptions(Path.of("/srv/reprise"), 0, 9990, 3307, 1024, true));
+        assertThat(RunOptions.of(given)).isEqualTo(new RunOptions(Path.of("/srv/reprise"), 0, 9990, 3307, 1024, true, "-Da=1  -Db=2"));
+        assertThat(RunOptions.of(given).serverOptions()).containsExactly("-Xmx1024m", "-Da=1", "-Db=2");
     }
 
     @Test

@@ -32,48 +32,46 @@ class RunRepriseIT {
     }
 
     @Test
-    void showsThatEveryCountMatchesTwiceOnTheSameData() throws Exception {
-        for (String time : List.of("first", "second")) {
-            boolean again = time.equals("second");
-            JavaProcess run = start(DATA.resolve("twice"), "-Drun.exit=true");
+    void matchesEveryCountTwiceOnTheSameDataAndStopsWhenInterrupted() throws Exception {
+        JavaProcess first = start(DATA.resolve("twice"), "-Drun.exit=true");
+        assertThat(first.exitStatus()).as(String.join("\n", first.said())).isZero();
+        assertDemonstration(first.said());
+        assertThat(first.said()).noneMatch(line -> line.contains("earlier runs"));
 
-            assertThat(run.exitStatus())
-                    .as(time + " run:%n%s", String.join("\n", run.said()))
-                    .isZero();
-            assertThat(run.said())
-                    .contains("Demonstration: every count matches", "Stopped; the data is kept.")
-                    .filteredOn(line -> line.startsWith("earthquakes-all "))
-                    .hasSize(1_707);
-            assertThat(run.said())
-                    .filteredOn(line -> line.startsWith("earthquakes-strong "))
-                    .hasSize(39)
-                    .allMatch(line -> line.contains("/earthquake/strong "));
-            assertThat(run.said())
-                    .filteredOn(line -> line.startsWith("earthquakes-late "))
-                    .as("the first five replayed, and the live one")
-                    .hasSize(6)
-                    .last()
-                    .asString()
-                    .startsWith("earthquakes-late   1708 ");
-            assertThat(run.said())
-                    .anyMatch(line -> line.matches("replayed to the late joiner +1707 +1707"))
-                    .anyMatch(line -> line.matches("replayed to the corrected queue +39 +39"))
-                    .contains(
-                            "  /Stocks/NYSE/IBM  SNAPSHOT Feb 1 2010: 127.16",
-                            "  /Stocks/NYSE/IBM  UPDATE Mar 1 2010: 125.55")
-                    .anyMatch(line -> line.matches("last prices a late subscriber got +5 +5"))
-                    .anyMatch(line -> line.matches("shares whose last price is kept +5 +5"));
-            assertThat(run.said()
-                            .contains("before them the late joiner got what the log had kept of earlier runs: 1708"))
-                    .as("what the first run published, replayed in the second")
-                    .isEqualTo(again);
-        }
+        JavaProcess second = start(DATA.resolve("twice"));
+        second.awaitLine("Press Ctrl-C to stop.");
+        interrupt(second);
+        assertDemonstration(second.said());
+        assertThat(second.said())
+                .contains("messages from earlier runs replayed to the late joiner: 1708")
+                .anyMatch(line -> line.startsWith("Reprise is running. User admin, password "));
     }
 
-    @Test
-    void staysUntilItIsInterruptedAndStopsServerAndDatabase() throws Exception {
-        JavaProcess run = start(DATA.resolve("interrupted"));
-        run.awaitLine("Ctrl-C ends it.");
+    private static void assertDemonstration(List<String> output) {
+        assertThat(output)
+                .contains("Demonstration: every count matches", "Stopped; the data is kept.")
+                .filteredOn(line -> line.startsWith("earthquakes-all "))
+                .hasSize(1_707);
+        assertThat(output)
+                .filteredOn(line -> line.startsWith("earthquakes-strong "))
+                .hasSize(39)
+                .allMatch(line -> line.contains("/earthquake/strong "));
+        assertThat(output)
+                .filteredOn(line -> line.startsWith("earthquakes-late "))
+                .as("the first five replayed, and the live one")
+                .hasSize(6)
+                .last()
+                .asString()
+                .startsWith("earthquakes-late   1708 ");
+        assertThat(output)
+                .anyMatch(line -> line.matches("replayed to the late joiner +1707 +1707"))
+                .anyMatch(line -> line.matches("replayed to the corrected queue +39 +39"))
+                .contains("  /Stocks/NYSE/IBM  SNAPSHOT Feb 1 2010: 127.16", "  /Stocks/NYSE/IBM  UPDATE Mar 1 2010: 125.55")
+                .anyMatch(line -> line.matches("snapshots received by a late subscriber +5 +5"))
+                .anyMatch(line -> line.matches("shares with a retained last price +5 +5"));
+    }
+
+    private static void interrupt(JavaProcess run) throws Exception {
         List<ProcessHandle> children = children(run);
         assertThat(children).hasSize(2).allMatch(ProcessHandle::isAlive);
 
@@ -145,6 +143,7 @@ class RunRepriseIT {
                 "-Xmx256m",
                 "-Dreprise.wildfly.home=" + System.getProperty("reprise.wildfly.home"),
                 "-Dreprise.ear=" + System.getProperty("reprise.ear"),
+                "-Drun.jvm.args=" + System.getProperty("test.jit.args", ""),
                 "-Drun.data=" + data,
                 "-Drun.http.port=" + FreePort.any()));
         all.addAll(List.of(options));
