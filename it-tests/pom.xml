@@ -144,6 +144,19 @@
       <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Packed into one of the portable applications -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jms</artifactId>
+      <version>${version.spring}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-context</artifactId>
+      <version>${version.spring}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- @ResourceAdapter, as WildFly's own applications use it -->
     <dependency>
       <groupId>org.jboss.ejb3</groupId>

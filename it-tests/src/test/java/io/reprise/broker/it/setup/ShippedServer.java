@@ -1,14 +1,19 @@
 package io.reprise.broker.it.setup;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.reprise.broker.it.process.ChildProcess;
 import io.reprise.broker.it.process.ChildProcess.Readiness;
 import io.reprise.broker.it.process.FileTree;
 import io.reprise.broker.it.process.FreePort;
+import io.reprise.broker.it.process.JavaProcess;
 import io.reprise.broker.it.process.ProcessOrder;
+import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.server.WildFlyHome;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,33 +22,34 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jboss.as.controller.client.helpers.Operations;
+import org.jboss.dmr.ModelNode;
+import org.wildfly.plugin.tools.server.ServerManager;
 
-/** A WildFly as somebody unpacked it, used by its own programs as an administrator uses them. Used by one thread. */
-final class ShippedServer implements AutoCloseable {
-    /**
-     * For the command line: a minute to connect, and for a reload to come back, which with the broker on it takes longer than the five seconds
-     * that it waits by itself.
-     */
-    static final String PATIENTLY = "--timeout=60000";
-
-    private static final Duration LIMIT = Duration.ofMinutes(5);
+/**
+ * A freshly unpacked WildFly, operated through its own scripts. A test JVM has one at a time, always in the same folder and on the
+ * same ports, so that Arquillian can also start it as the container {@code shipped}.
+ */
+public final class ShippedServer implements AutoCloseable {
+    private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final List<Integer> PORTS = List.of(8080, 8443, 9990, 3528, 3529);
 
-    private final Path home;
-    private final int portOffset = freeOffset();
+    public static final Path HOME = Path.of("target", "it", "shipped-" + ProcessHandle.current().pid()).toAbsolutePath();
+    public static final int PORT_OFFSET = freeOffset();
+    public static final int MANAGEMENT_PORT = 9990 + PORT_OFFSET;
+    public static final URI HTTP_URI = URI.create("http://127.0.0.1:" + (8080 + PORT_OFFSET));
+
     private ChildProcess server;
 
-    private ShippedServer(Path home) {
-        this.home = home;
-    }
+    private ShippedServer() {}
 
-    /** What is never written is shared with the unpacked distribution by links; its configurations are copies. */
-    static ShippedServer unpack(Path folder) throws IOException {
-        FileTree.delete(folder);
+    /** Replaces the previous server. Read-only files are hard links into the distribution; configurations are copies. */
+    public static ShippedServer unpack() throws IOException {
+        FileTree.delete(HOME);
         Path shipped = WildFlyHome.fromBuild().folder();
         try (Stream<Path> files = Files.walk(shipped)) {
             for (Path file : (Iterable<Path>) files::iterator) {
-                Path target = folder.resolve(shipped.relativize(file));
+                Path target = HOME.resolve(shipped.relativize(file));
                 boolean written = shipped.relativize(file).startsWith("standalone")
                         || shipped.relativize(file).startsWith("domain");
                 if (Files.isDirectory(file)) {
@@ -55,27 +61,56 @@ final class ShippedServer implements AutoCloseable {
                 }
             }
         }
-        return new ShippedServer(folder);
+        return new ShippedServer();
     }
 
     /** The configuration that is used, line by line without indents. */
     List<String> configuration() throws IOException {
-        try (Stream<String> lines = Files.lines(home.resolve("standalone/configuration/standalone-full.xml"))) {
+        try (Stream<String> lines = Files.lines(HOME.resolve("standalone/configuration/standalone-full.xml"))) {
             return lines.map(String::strip).filter(line -> !line.isEmpty()).toList();
         }
     }
 
-    URI httpUri() {
-        return URI.create("http://127.0.0.1:" + (8080 + portOffset));
+    /** Opens a management connection, which the caller closes. */
+    public static ServerManagement management() {
+        return ServerManagement.connect(MANAGEMENT_PORT);
+    }
+
+    /** Reloads the server and waits until it has started again. */
+    public static void reload() throws IOException {
+        long before = completedStarts();
+        try (ServerManagement management = management()) {
+            ServerManager.builder().client(management.client()).standalone().executeReload();
+        }
+        await().atMost(LIMIT).until(() -> completedStarts() > before);
+    }
+
+    private static long completedStarts() throws IOException {
+        try (Stream<String> lines = Files.lines(HOME.resolve("standalone/log/server.log"), StandardCharsets.ISO_8859_1)) {
+            return lines.filter(ShippedServer::reportsStart).count();
+        }
+    }
+
+    private static boolean reportsStart(String line) {
+        return line.contains("WFLYSRV0025:") || line.contains("WFLYSRV0026:");
+    }
+
+    /** Reads a runtime attribute of an Artemis queue, such as {@code message-count}. */
+    public static long artemisCounter(String queue, String attribute) {
+        ModelNode address = Operations.createAddress(
+                "subsystem", "messaging-activemq", "server", "default", "runtime-queue", "jms.queue." + queue);
+        try (ServerManagement management = management()) {
+            return management.call(Operations.createReadAttributeOperation(address, attribute)).asLong();
+        }
     }
 
     /** Runs one of its programs in a folder and returns what it printed and how it ended. */
     Ended run(Path folder, String program, String... arguments) {
         List<String> command =
-                new ArrayList<>(List.of(home.resolve("bin").resolve(program).toString()));
+                new ArrayList<>(List.of(HOME.resolve("bin").resolve(program).toString()));
         command.addAll(List.of(arguments));
         ChildProcess process = ChildProcess.start(new ProcessOrder(
-                program, command, folder, environment(), home.resolve(program + ".log"), line -> false));
+                program, command, folder, environment(), HOME.resolve(program + ".log"), line -> false));
         if (!process.ended(LIMIT)) {
             process.kill();
             throw new AssertionError(program + " did not end: " + process.lastLines());
@@ -83,34 +118,27 @@ final class ShippedServer implements AutoCloseable {
         return new Ended(process.exitStatus(), String.join("\n", process.lastLines()));
     }
 
-    record Ended(int status, String said) {}
-
-    /** The address of its management, for {@code jboss-cli.sh --connect}. */
-    String controller() {
-        return "--controller=127.0.0.1:" + (9990 + portOffset);
+    /** The exit status and output of a program. */
+    public record Ended(int status, String output) {
+        public void assertSuccess() {
+            assertThat(status).as(output).isZero();
+        }
     }
 
     void start(String databasePassword) {
         server = ChildProcess.start(new ProcessOrder(
                 "WildFly",
                 List.of(
-                        home.resolve("bin/standalone.sh").toString(),
+                        HOME.resolve("bin/standalone.sh").toString(),
                         "-c",
                         "standalone-full.xml",
-                        "-Djboss.socket.binding.port-offset=" + portOffset),
-                home,
+                        "-Djboss.socket.binding.port-offset=" + PORT_OFFSET),
+                HOME,
                 environment(databasePassword),
-                home.resolve("console.log"),
-                line -> line.contains("WFLYSRV0025:") || line.contains("WFLYSRV0026:")));
+                HOME.resolve("console.log"),
+                ShippedServer::reportsStart));
         if (server.awaitReady(LIMIT) != Readiness.READY) {
             throw new AssertionError("The server does not start: " + server.lastLines());
-        }
-    }
-
-    void stop() {
-        Ended ended = run(home, "jboss-cli.sh", "--connect", PATIENTLY, controller(), "--command=shutdown");
-        if (ended.status() != 0 || !server.ended(LIMIT)) {
-            throw new AssertionError("The server does not stop: " + ended.said());
         }
     }
 
@@ -119,15 +147,10 @@ final class ShippedServer implements AutoCloseable {
         if (server != null && server.isAlive()) {
             server.terminate(LIMIT);
         }
-        try {
-            FileTree.delete(home);
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
     }
 
     private Map<String, String> environment() {
-        return Map.of("JBOSS_HOME", home.toString(), "LAUNCH_JBOSS_IN_BACKGROUND", "1");
+        return Map.of("JBOSS_HOME", HOME.toString(), "LAUNCH_JBOSS_IN_BACKGROUND", "1", "JAVA_OPTS", String.join(" ", JavaProcess.serverOptions()) + " -Djava.net.preferIPv4Stack=true");
     }
 
     private Map<String, String> environment(String databasePassword) {
@@ -136,8 +159,9 @@ final class ShippedServer implements AutoCloseable {
         return all;
     }
 
+    /** Starts from the process id, so that parallel test JVMs differ, and stays below the ephemeral ports. */
     private static int freeOffset() {
-        for (int offset = 100; offset < 40_000; offset += 211) {
+        for (int offset = 100 + 2 * (int) (ProcessHandle.current().pid() % 9_000); offset < 22_000; offset += 211) {
             int candidate = offset;
             if (PORTS.stream().allMatch(port -> FreePort.isFree(port + candidate))) {
                 return offset;

@@ -1,6 +1,7 @@
 package io.reprise.broker.it.suite;
 
 import io.reprise.broker.it.process.FreePort;
+import io.reprise.broker.it.setup.ShippedServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
@@ -20,5 +21,8 @@ public class ManagedServerSession implements LauncherSessionListener {
         System.setProperty("reprise.suite.base", BASE_DIRECTORY.toString());
         System.setProperty("reprise.suite.http.port", Integer.toString(HTTP_PORT));
         System.setProperty("reprise.suite.management.port", Integer.toString(FreePort.any()));
+        System.setProperty("reprise.shipped.home", ShippedServer.HOME.toString());
+        System.setProperty("reprise.shipped.offset", Integer.toString(ShippedServer.PORT_OFFSET));
+        System.setProperty("reprise.shipped.management.port", Integer.toString(ShippedServer.MANAGEMENT_PORT));
     }
 }

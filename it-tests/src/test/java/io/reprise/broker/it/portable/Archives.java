@@ -1,0 +1,66 @@
+package io.reprise.broker.it.portable;
+
+import io.reprise.broker.it.portable.app.GreetingBean;
+import io.reprise.broker.it.portable.app.GreetingServlet;
+import io.reprise.broker.it.portable.app.InvoiceBean;
+import io.reprise.broker.it.portable.app.InvoiceServlet;
+import io.reprise.broker.it.portable.app.NewsBean;
+import io.reprise.broker.it.portable.app.OwnFactoryServlet;
+import io.reprise.broker.it.portable.app.ParcelBean;
+import io.reprise.broker.it.portable.app.Received;
+import io.reprise.broker.it.portable.app.ReplyBean;
+import io.reprise.broker.it.portable.app.RequestServlet;
+import io.reprise.broker.it.portable.app.ScenarioServlet;
+import io.reprise.broker.it.portable.app.SpringServlet;
+import io.reprise.broker.it.portable.app.StartupSender;
+import io.reprise.broker.it.portable.app.StartupServlet;
+import java.io.File;
+import java.util.stream.Stream;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.EmptyAsset;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+
+/** Packs the portable applications. */
+public final class Archives {
+    private Archives() {}
+
+    public static WebArchive annotations() {
+        return war("annotations", GreetingServlet.class, GreetingBean.class, NewsBean.class, RequestServlet.class, ReplyBean.class);
+    }
+
+    static WebArchive descriptors() {
+        return war("descriptors", InvoiceServlet.class, InvoiceBean.class)
+                .addAsWebInfResource("portable/invoices-jms.xml", "invoices-jms.xml")
+                .addAsWebInfResource("portable/invoices-ds.xml", "invoices-ds.xml");
+    }
+
+    static WebArchive startup() {
+        return war("startup", StartupServlet.class, StartupSender.class);
+    }
+
+    static WebArchive spring() {
+        File[] libraries = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .map(File::new)
+                .filter(file -> file.getName().matches("(spring|micrometer)-.*\\.jar"))
+                .toArray(File[]::new);
+        return war("spring", SpringServlet.class).addAsLibraries(libraries);
+    }
+
+    static WebArchive ownFactory() {
+        return war("factory", OwnFactoryServlet.class, ParcelBean.class);
+    }
+
+    /** Has the manifest entry that docs/migrating.md prescribes. */
+    static WebArchive ownFactoryOnReprise() {
+        return war("redirected", RepriseFactoryServlet.class, ParcelBean.class)
+                .setManifest(new StringAsset("Dependencies: deployment.broker-ear.ear.broker-rar.rar\n"));
+    }
+
+    private static WebArchive war(String name, Class<?>... classes) {
+        return ShrinkWrap.create(WebArchive.class, name + ".war")
+                .addClasses(ScenarioServlet.class, Received.class)
+                .addClasses(classes)
+                .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml");
+    }
+}

@@ -1,0 +1,128 @@
+package io.reprise.broker.it.portable;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.it.server.ServerManagement;
+import io.reprise.broker.it.setup.Installation;
+import io.reprise.broker.it.setup.ShippedServer;
+import io.reprise.broker.it.suite.BrokerEar;
+import io.reprise.broker.it.suite.RepriseClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.container.test.api.TargetsContainer;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The run on a server that the shipped script and properties file set up, plus what only applies to Reprise. */
+@Tag("system")
+@ArquillianTest
+@RunAsClient
+class OnRepriseIT extends PortableApplications {
+    private static final int RELOADS = 50;
+    private static final Duration ALARM_TIMEOUT = Duration.ofSeconds(30);
+    private static final String[] BRIDGE = {"-Dreprise.bridge.name=parcels", "-Dreprise.bridge.queue=java:/queue/parcels"};
+
+    @SuppressWarnings("NullAway.Init")
+    private static Installation installation;
+
+    @Deployment(name = "factory", managed = false, testable = false)
+    @TargetsContainer(CONTAINER)
+    static WebArchive ownFactory() {
+        return Archives.ownFactory();
+    }
+
+    @Deployment(name = "redirected", managed = false, testable = false)
+    @TargetsContainer(CONTAINER)
+    static WebArchive ownFactoryOnReprise() {
+        return Archives.ownFactoryOnReprise();
+    }
+
+    @BeforeAll
+    static void install() throws IOException {
+        installation = new Installation(ShippedServer.unpack());
+        installation.offline("reprise-setup.cli").assertSuccess();
+        installation.addUser();
+    }
+
+    @Override
+    void serverStarted(ServerManagement management) {
+        management.deploy(BrokerEar.file());
+    }
+
+    @Override
+    void awaitSubscriber() {
+        Installation.awaitSubscriber();
+    }
+
+    @Override
+    long messageCount(String queue) {
+        RepriseClient broker = Installation.client();
+        return broker.depth(queue) + broker.statistic(queue, "acknowledgedMsgs");
+    }
+
+    @Test
+    void applicationsSurviveABrokerUpgrade() throws Exception {
+        try (ServerManagement management = ShippedServer.management()) {
+            management.deploy(BrokerEar.file());
+        }
+
+        assertAllApplicationsWork();
+    }
+
+    @Test
+    void aSenderLeftOnArtemisRaisesAnAlarmAndTheBridgeDeliversItsMessagesOnce() throws Exception {
+        String[] backlog = IntStream.range(0, 250).mapToObj(Integer::toString).toArray(String[]::new);
+        ApplicationClient application = new ApplicationClient("/factory/send");
+        Installation.awaitSubscriber();
+        assertThat(splitAlarms()).isEmpty();
+        deployer.deploy("factory");
+        try {
+            application.run(String.join(",", backlog));
+            assertThat(ShippedServer.artemisCounter("Parcels", "message-count")).isEqualTo(backlog.length);
+            await().atMost(ALARM_TIMEOUT).untilAsserted(() -> assertThat(splitAlarms())
+                    .anySatisfy(detail -> assertThat(detail).contains("@JMSConnectionFactoryDefinition", "factory.war")));
+
+            installation.online("reprise-bridge.cli", BRIDGE).assertSuccess();
+
+            application.awaitReceived("", backlog);
+            sendAndExpect("/factory/send", "");
+            await().until(() -> ShippedServer.artemisCounter("Parcels", "message-count") == 0);
+            installation.online("reprise-bridge-undo.cli", BRIDGE).assertSuccess();
+        } finally {
+            deployer.undeploy("factory");
+        }
+        await().atMost(ALARM_TIMEOUT).untilAsserted(() -> assertThat(splitAlarms()).isEmpty());
+    }
+
+    private static List<String> splitAlarms() {
+        return Installation.client().alarms("destination-split");
+    }
+
+    @Test
+    void aFactoryDefinitionThatNamesTheAdapterSendsToReprise() throws Exception {
+        deployer.deploy("redirected");
+        try {
+            sendAndExpect("/redirected/send", "");
+        } finally {
+            deployer.undeploy("redirected");
+        }
+        // The definition had its own adapter instance, whose stop must not stop the broker.
+        assertAllApplicationsWork();
+    }
+
+    @Test
+    @Tag("campaign")
+    void applicationsSurviveRepeatedReloads() throws Exception {
+        for (int i = 0; i < RELOADS; i++) {
+            applicationsSurviveReload();
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package io.reprise.broker.it.portable;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.it.server.ServerManagement;
+import io.reprise.broker.it.setup.ShippedServer;
+import java.util.List;
+import java.util.UUID;
+import org.jboss.arquillian.container.test.api.ContainerController;
+import org.jboss.arquillian.container.test.api.Deployer;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.TargetsContainer;
+import org.jboss.arquillian.test.api.ArquillianResource;
+import org.jboss.as.controller.client.helpers.Operations;
+import org.jboss.dmr.ModelNode;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The applications and assertions that both brokers share. A subclass prepares the server's directory before the first test. */
+abstract class PortableApplications {
+    static final String CONTAINER = "shipped";
+    private static final List<String> APPLICATIONS = List.of("annotations", "descriptors", "startup", "spring");
+
+    @ArquillianResource
+    Deployer deployer;
+
+    @ArquillianResource
+    private ContainerController controller;
+
+    @Deployment(name = "annotations", managed = false, testable = false)
+    @TargetsContainer(CONTAINER)
+    static WebArchive annotations() {
+        return Archives.annotations();
+    }
+
+    @Deployment(name = "descriptors", managed = false, testable = false)
+    @TargetsContainer(CONTAINER)
+    static WebArchive descriptors() {
+        return Archives.descriptors();
+    }
+
+    @Deployment(name = "startup", managed = false, testable = false)
+    @TargetsContainer(CONTAINER)
+    static WebArchive startup() {
+        return Archives.startup();
+    }
+
+    @Deployment(name = "spring", managed = false, testable = false)
+    @TargetsContainer(CONTAINER)
+    static WebArchive spring() {
+        return Archives.spring();
+    }
+
+    /** Called once, when the server first runs and before any application is deployed. */
+    void serverStarted(ServerManagement management) {}
+
+    /** Waits until the bean on the topic has subscribed, if deployment does not guarantee that. */
+    void awaitSubscriber() {}
+
+    /** How many messages the broker under test has taken through the queue. */
+    abstract long messageCount(String queue);
+
+    @BeforeEach
+    void startOnce() {
+        if (controller.isStarted(CONTAINER)) {
+            return;
+        }
+        controller.start(CONTAINER);
+        try (ServerManagement management = ShippedServer.management()) {
+            serverStarted(management);
+            ModelNode add = Operations.createAddOperation(
+                    Operations.createAddress("subsystem", "messaging-activemq", "server", "default", "jms-queue", "jobs"));
+            add.get("entries").add("java:/jms/queue/jobs");
+            management.call(add);
+        }
+        APPLICATIONS.forEach(deployer::deploy);
+    }
+
+    @Test
+    void injectedContextReachesBeansOnAnnotatedDestinations() throws Exception {
+        awaitSubscriber();
+
+        sendAndExpect("/annotations/greet", "from queue", "from topic");
+    }
+
+    @Test
+    void eachRequesterGetsItsOwnReply() throws Exception {
+        for (String replyQueue : List.of("temporary", "shared")) {
+            assertThat(new ApplicationClient("/annotations/request").run(replyQueue))
+                    .containsExactly("reply to second " + replyQueue, "reply to first " + replyQueue);
+        }
+    }
+
+    @Test
+    void rowAndMessageCommitOrRollBackTogether() throws Exception {
+        List<String> rows = sendAndExpect("/descriptors/invoice", "committed, delivery 1", "committed, delivery 2");
+
+        assertThat(rows).singleElement().asString().endsWith(" committed");
+    }
+
+    @Test
+    void startupBeanSendsOnce() throws Exception {
+        assertThat(new ApplicationClient("/startup/announcements").run("")).containsExactly("started");
+        assertThat(messageCount("Starts")).isPositive();
+    }
+
+    @Test
+    void springTemplateReachesListenerContainers() throws Exception {
+        sendAndExpect("/spring/job", "by object done", "by name done");
+
+        await().until(() -> messageCount("jobs") >= 2);
+    }
+
+    @Test
+    void applicationsSurviveRedeployment() throws Exception {
+        APPLICATIONS.forEach(deployer::undeploy);
+        APPLICATIONS.forEach(deployer::deploy);
+
+        assertAllApplicationsWork();
+    }
+
+    @Test
+    void applicationsSurviveReload() throws Exception {
+        ShippedServer.reload();
+
+        assertAllApplicationsWork();
+    }
+
+    @Test
+    void applicationsSurviveColdStart() throws Exception {
+        controller.stop(CONTAINER);
+        controller.start(CONTAINER);
+
+        assertAllApplicationsWork();
+    }
+
+    void assertAllApplicationsWork() throws Exception {
+        startupBeanSendsOnce();
+        injectedContextReachesBeansOnAnnotatedDestinations();
+        eachRequesterGetsItsOwnReply();
+        rowAndMessageCommitOrRollBackTogether();
+        springTemplateReachesListenerContainers();
+    }
+
+    /** Sends a unique text, waits for it with each suffix, and returns what the scenario printed. */
+    static List<String> sendAndExpect(String path, String... suffixes) throws Exception {
+        ApplicationClient application = new ApplicationClient(path);
+        String text = UUID.randomUUID().toString();
+        List<String> output = application.run(text);
+        application.awaitReceived(text, suffixes);
+        return output;
+    }
+}
