@@ -132,7 +132,7 @@ final class BootDefinitions implements Runnable {
                 .toList();
         for (VpnDefinition vpn : rest) {
             VpnLife life = lives.apply(vpn.name());
-            if (life != null && life.tenureOrNull() == null && !life.isServedElsewhere()) {
+            if (life != null && !life.isReady() && !life.isServedElsewhere()) {
                 tell(false, "waits for VPN '" + vpn.name() + "'");
                 return;
             }
@@ -147,7 +147,7 @@ final class BootDefinitions implements Runnable {
 
     private boolean isHere(VpnDefinition vpn) {
         VpnLife life = lives.apply(vpn.name());
-        return life == null || life.tenureOrNull() != null;
+        return life == null || life.isReady();
     }
 
     private void apply(List<VpnDefinition> here, List<DefinitionProblem> problems) {

@@ -284,7 +284,11 @@ public final class EngineBroker implements Broker {
             boot.runSoon(parts.threads().duties());
             throw new BrokerException(ErrorCode.VPN_STARTING, "The definitions file has not been applied yet");
         }
-        life(vpnName).tenure();
+        VpnLife life = life(vpnName);
+        life.tenure();
+        if (!life.isReady()) {
+            throw new BrokerException(ErrorCode.VPN_STARTING, "VPN '" + vpnName + "' is still being opened");
+        }
     }
 
     @Override

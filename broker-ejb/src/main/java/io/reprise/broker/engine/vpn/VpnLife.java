@@ -44,6 +44,7 @@ final class VpnLife {
     private long retryMillis = RETRY_MILLIS;
     private @Nullable Tenure tenure;
     private volatile boolean gone;
+    private volatile boolean initialized;
     /** Whether another owned it when it was last tried to open. */
     private volatile boolean standsBy;
 
@@ -145,6 +146,11 @@ final class VpnLife {
         gone = true;
     }
 
+    /** Whether it is served here and its first opening, which creates the dead message queue, has finished. */
+    boolean isReady() {
+        return initialized && tenureOrNull() != null;
+    }
+
     boolean isGone() {
         return gone;
     }
@@ -189,7 +195,11 @@ final class VpnLife {
                 ended(opened, CoreEnd.REBUILD);
             }
         }
-        createPermanent(opened);
+        try {
+            createPermanent(opened);
+        } finally {
+            initialized = true;
+        }
         LOG.log(
                 System.Logger.Level.INFO,
                 "VPN ''{0}'' is active in epoch {1}, {2} entries folded",
