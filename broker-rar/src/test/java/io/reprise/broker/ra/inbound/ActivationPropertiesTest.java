@@ -305,6 +305,8 @@ class ActivationPropertiesTest {
                         Introspector.getBeanInfo(RepriseActivationSpec.class).getPropertyDescriptors())
                 .filter(descriptor -> descriptor.getWriteMethod() != null)
                 .map(PropertyDescriptor::getName)
+                // Unlike JavaBeans, WildFly always lowers the first letter.
+                .map(name -> Character.toLowerCase(name.charAt(0)) + name.substring(1))
                 .toList();
 
         assertThat(names).contains(property.key()).containsAll(property.aliases());
