@@ -4,6 +4,7 @@ import io.reprise.broker.engine.object.ObjectDirectory;
 import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.store.Vpn;
 import java.util.ArrayList;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * change is on disk; anyone reads it. Concurrent maps guard it.
  */
 public final class EndpointDirectory {
+    private static final System.Logger LOG = System.getLogger(EndpointDirectory.class.getName());
+
     private final Map<Long, EndpointConfig> byId = new ConcurrentHashMap<>();
     /** Of those that don't keep everything. */
     private final Map<Long, Selector> selectors = new ConcurrentHashMap<>();
@@ -90,10 +93,23 @@ public final class EndpointDirectory {
         if (selector.isBlank()) {
             selectors.remove(endpoint.id());
         } else {
-            selectors.put(endpoint.id(), Selector.compile(selector));
+            putSelector(endpoint, selector);
         }
         byId.put(endpoint.id(), endpoint);
         names(endpoint.kind()).put(endpoint.name(), endpoint);
+    }
+
+    /** New selectors are validated before they are stored. One stored by an earlier version must not keep the VPN from opening. */
+    private void putSelector(EndpointConfig endpoint, String selector) {
+        try {
+            selectors.put(endpoint.id(), Selector.compile(selector));
+        } catch (BrokerException invalid) {
+            selectors.remove(endpoint.id());
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The stored selector of " + endpoint.label() + " is invalid. The endpoint keeps all messages until the selector is corrected.",
+                    invalid);
+        }
     }
 
     public void remove(EndpointConfig endpoint) {
