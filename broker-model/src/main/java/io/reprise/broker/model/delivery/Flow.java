@@ -23,7 +23,7 @@ public interface Flow extends AutoCloseable {
      */
     Optional<ReplayRange> startReplay(String replayId, ReplayRequest request);
 
-    /** Why it was ended by the broker (endpoint deleted, egress disabled, broker stopping); empty while it lives. */
+    /** Why it was ended by the broker (endpoint deleted, broker stopping); empty while it lives. */
     String endReason();
 
     /**
