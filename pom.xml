@@ -454,6 +454,7 @@
               <reprise.seed>${reprise.seed}</reprise.seed>
               <!-- Otherwise each static call of jakarta.json.Json searches the whole class path for a provider -->
               <jakarta.json.provider>org.eclipse.parsson.JsonProviderImpl</jakarta.json.provider>
+              <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
               <test.jit.args>${test.jit.args}</test.jit.args>
               <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
@@ -474,6 +475,7 @@
               <reprise.seed>${reprise.seed}</reprise.seed>
               <!-- Otherwise each static call of jakarta.json.Json searches the whole class path for a provider -->
               <jakarta.json.provider>org.eclipse.parsson.JsonProviderImpl</jakarta.json.provider>
+              <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
               <test.jit.args>${test.jit.args}</test.jit.args>
               <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
