@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jboss.as.controller.client.helpers.Operations;
+import org.jboss.dmr.ModelNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +23,8 @@ import org.junit.jupiter.api.Test;
 /** Follows docs/installation.md and docs/migrating.md on a stock WildFly. */
 @Tag("system")
 class SetupScriptIT {
+    private static final ModelNode APPLICATION = Operations.createAddress("deployment", "annotations.war");
+
     private ShippedServer server;
     private Installation installation;
     private List<String> stock;
@@ -55,9 +59,11 @@ class SetupScriptIT {
         enableBearerTokens();
 
         installation.online("reprise-bearer-undo.cli").assertSuccess();
+        manage(management -> management.call(Operations.createOperation("undeploy", APPLICATION)));
         manage(management -> management.undeploy(BrokerEar.NAME));
         installation.online("reprise-undo.cli").assertSuccess();
         ShippedServer.reload();
+        manage(management -> management.call(Operations.createOperation("deploy", APPLICATION)));
 
         greet();
         assertThat(ShippedServer.artemisCounter("Greetings", "messages-added")).isOne();
