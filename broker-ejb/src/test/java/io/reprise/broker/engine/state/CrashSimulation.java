@@ -285,12 +285,14 @@ final class CrashSimulation {
         for (LogEntry entry : store.log()) {
             EntryCodec.decode(entry.head()).messages().forEach(slot -> there.add(slot.msgId()));
         }
+        Set<Long> needed = new HashSet<>(model.roots());
+        needed.addAll(model.replayLog.keySet());
         model.endpoints
                 .values()
                 .forEach(endpoint -> endpoint.parts()
-                        .forEach(part ->
-                                assertThat(there).as("messages in the log").containsAll(part.copies.keySet())));
-        assertThat(there).as("messages in the log").containsAll(model.roots()).containsAll(model.replayLog.keySet());
+                        .forEach(part -> needed.addAll(part.copies.keySet())));
+        needed.removeAll(there);
+        assertThat(needed).as("messages missing from the log").isEmpty();
     }
 
     /** What another owner would recover at this moment. */

@@ -337,19 +337,26 @@ abstract class ReplayModelWorld implements AutoCloseable {
                 .toList()
                 .forEach(on::gone);
         on.completeIfDone();
-        String what = "%s,%n before %s,%n seen %s".formatted(on, before, seen);
-        assertThat(seen.live()).as("live on " + what).isEqualTo(on.live.keySet());
-        assertThat(seen.setAside()).as("set aside of " + what).isEqualTo(on.setAside.keySet());
-        assertThat(seen.heldBack()).as("held back of " + what).isEqualTo(on.heldBack.keySet());
-        assertThat(seen.liveBytes()).as("bytes of " + what).isEqualTo(bytes(on.live));
-        assertThat(seen.heldBytes()).as("bytes held back of " + what).isEqualTo(bytes(on.heldBack));
+        try {
+            compare(on, seen);
+        } catch (AssertionError e) {
+            throw new AssertionError("%s%n%s,%n before %s,%n seen %s".formatted(e.getMessage(), on, before, seen), e);
+        }
+    }
+
+    private void compare(NaiveEndpoint on, Seen seen) {
+        assertThat(seen.live()).as("live").isEqualTo(on.live.keySet());
+        assertThat(seen.setAside()).as("set aside").isEqualTo(on.setAside.keySet());
+        assertThat(seen.heldBack()).as("held back").isEqualTo(on.heldBack.keySet());
+        assertThat(seen.liveBytes()).as("bytes").isEqualTo(bytes(on.live));
+        assertThat(seen.heldBytes()).as("bytes held back").isEqualTo(bytes(on.heldBack));
         ReplayStatus status = broker.administration.replays().status(on.kind, on.name);
-        assertThat(status.state()).as("state of " + what).isEqualTo(on.state);
+        assertThat(status.state()).as("state").isEqualTo(on.state);
         assertThat(List.of(status.startCount(), status.successCount(), status.failureCount()))
-                .as("counts of " + what)
+                .as("counts")
                 .containsExactly(on.starts, on.successes, on.failures);
         if (!on.lastValue) {
-            assertThat(status.replayedTxMsgs()).as("replayed by " + what).isEqualTo(on.fed);
+            assertThat(status.replayedTxMsgs()).as("replayed").isEqualTo(on.fed);
         }
         assertThat(status.heldBackMsgs()).isEqualTo(on.heldBack.size());
         assertThat(status.setAsideMsgs()).isEqualTo(on.setAside.size());
