@@ -1,0 +1,170 @@
+package io.reprise.broker.it.release;
+
+import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.it.EmbeddedBroker;
+import io.reprise.broker.it.database.DatabaseDump;
+import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.suite.SharedDatabase;
+import io.reprise.broker.model.delivery.DeadLetter;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.live.LiveMessage;
+import io.reprise.broker.model.management.EndpointStatistics;
+import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.replay.ReplayStatus;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The current broker opens a database that the release wrote with {@link SampleData}, and continues its work. */
+@ParameterizedClass
+@ValueSource(strings = {Broker.DEFAULT_VPN, SampleData.SECOND_VPN})
+class ReleasedDataTest {
+    private static EmbeddedBroker broker;
+
+    private final MessageVpn vpn;
+    private final VpnAdministration administration;
+
+    ReleasedDataTest(String vpnName) {
+        vpn = broker.broker().vpn(vpnName);
+        administration = broker.broker().administration(vpnName);
+    }
+
+    @BeforeAll
+    static void openTheDump(@TempDir Path folder) throws IOException {
+        EmbeddedMariaDb server = SharedDatabase.server();
+        String schema = SharedDatabase.newSchema();
+        DatabaseDump.load(server, schema, Files.write(folder.resolve("dump.sql"), Baseline.DATABASE.lines()));
+        broker = EmbeddedBroker.start(server.jdbcUrl(schema), server.user(), server.password());
+    }
+
+    @AfterAll
+    static void stop() {
+        broker.close();
+    }
+
+    @Test
+    void keepsSettingsAndSubscriptions() {
+        EndpointView queue = administration.endpoint(QUEUE, "poison").orElseThrow();
+
+        assertThat(queue.settings().get(EndpointAttributes.MAX_REDELIVERY)).isEqualTo(2L);
+        assertThat(queue.subscriptions()).containsExactly(TopicFilter.of("poison/>"));
+        assertThat(administration.replayLogView().orElseThrow().name()).isEqualTo("log");
+    }
+
+    @Test
+    void deliversTheBacklogAndStillDropsADuplicate() {
+        Message detailed = SampleData.detailedMessage(vpn.name());
+        vpn.commit(WorkUnit.publishing(detailed)).orThrow();
+
+        List<Delivery> backlog = drain("backlog", 2);
+
+        assertThat(backlog.get(0).message()).usingRecursiveComparison().isEqualTo(detailed);
+        assertThat(text(backlog.get(1).message())).isEqualTo(SampleData.LARGE_TEXT);
+        assertThat(backlog).extracting(Delivery::deliveryCount).containsOnly(1);
+    }
+
+    @Test
+    void continuesTheDeliveryCount() {
+        assertThat(drain("counted", 1).get(0).deliveryCount()).isEqualTo(3);
+    }
+
+    @Test
+    void keepsTheDeadMessageWithItsSource() {
+        Delivery dead = drain("#DEAD_MSG_QUEUE", 1).get(0);
+
+        assertThat(text(dead.message())).isEqualTo("failed twice");
+        assertThat(dead.deadLetter().orElseThrow())
+                .returns("poison", DeadLetter::endpointName)
+                .returns(2, DeadLetter::deliveryCount);
+        assertThat(statistics("poison").spooledMsgCount()).isZero();
+    }
+
+    @Test
+    void withholdsTheDelayedMessage() {
+        try (Flow flow = SampleData.bind(vpn, "delayed")) {
+            assertThat(flow.openSession().receiveNow()).isNull();
+        }
+        assertThat(statistics("delayed").delayedMsgCount()).isEqualTo(1);
+    }
+
+    @Test
+    void commitsThePreparedBranch() {
+        assertThat(vpn.preparedBranches()).map(BranchId::of).containsExactly(SampleData.BRANCH);
+        assertThat(statistics("xa").inDoubtMsgCount()).isEqualTo(1);
+
+        vpn.commitPrepared(SampleData.BRANCH).orThrow();
+
+        assertThat(text(drain("xa", 1).get(0).message())).isEqualTo("reply");
+    }
+
+    @Test
+    void finishesTheRunningReplay() {
+        List<String> remaining = IntStream.rangeClosed(SampleData.REPLAYED, SampleData.LOGGED)
+                .mapToObj(i -> "event " + i)
+                .toList();
+        assertThat(administration.replays().status(QUEUE, "replay"))
+                .returns(ReplayState.ACTIVE, ReplayStatus::state)
+                .returns(1L, ReplayStatus::heldBackMsgs);
+
+        List<Delivery> replayed = drain("replay", remaining.size());
+
+        assertThat(replayed).map(each -> text(each.message())).isEqualTo(remaining);
+        await().until(() -> administration.replays().status(QUEUE, "replay").state() == ReplayState.COMPLETE);
+    }
+
+    @Test
+    void servesTheLatestSnapshot() {
+        LiveMessage snapshot = vpn.live().snapshot(TopicName.of("prices/acme")).orElseThrow();
+
+        assertThat(text(snapshot.message())).isEqualTo("price in " + vpn.name());
+        assertThat(snapshot.position().seq()).isEqualTo(2);
+    }
+
+    /** Receives and acknowledges the expected number of messages, and checks that none is left. */
+    private List<Delivery> drain(String queue, int expected) {
+        List<Delivery> deliveries = new ArrayList<>();
+        try (Flow flow = SampleData.bind(vpn, queue)) {
+            DeliverySession session = flow.openSession();
+            while (deliveries.size() < expected) {
+                Delivery delivery = SampleData.next(session);
+                vpn.commit(WorkUnit.acknowledging(delivery)).orThrow();
+                deliveries.add(delivery);
+            }
+        }
+        assertThat(statistics(queue).spooledMsgCount()).isZero();
+        return deliveries;
+    }
+
+    private EndpointStatistics statistics(String queue) {
+        return administration.endpointStatistics(QUEUE, queue);
+    }
+
+    private static String text(Message message) {
+        return new String(message.body(), StandardCharsets.UTF_8);
+    }
+}

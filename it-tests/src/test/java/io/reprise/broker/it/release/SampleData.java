@@ -1,0 +1,195 @@
+package io.reprise.broker.it.release;
+
+import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
+
+import io.reprise.broker.it.EmbeddedBroker;
+import io.reprise.broker.it.database.DatabaseDump;
+import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.database.MariaDbSettings;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.management.ReplayLogAttributes;
+import io.reprise.broker.model.management.ReplayLogSettings;
+import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageBuilder;
+import io.reprise.broker.model.message.PublisherStamp;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.VpnName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.awaitility.Awaitility;
+
+/** Writes the database that {@link ReleasedDataTest} opens. It runs on the classes of the release. */
+final class SampleData {
+    static final String SECOND_VPN = "second";
+    static final BranchId BRANCH = new BranchId(7, new byte[] {1, 2, 3}, new byte[] {4});
+    static final long DELIVERY_TIME_MILLIS = Instant.parse("2200-01-01T00:00:00Z").toEpochMilli();
+
+    /** More than the 1,000 messages that a replay copies ahead, so the replay stays in the middle of the log. */
+    static final int LOGGED = 1_100;
+
+    static final int REPLAYED = 3;
+
+    /** Large enough to be stored in chunks outside its log entry. */
+    static final String LARGE_TEXT = "0123456789".repeat(30_000);
+
+    private static final int INDEX_BLOCK_ENTRIES = 512;
+    private static final EndpointSettings DEFAULTS = EndpointSettings.clientCreated(QUEUE);
+
+    private final MessageVpn vpn;
+    private final VpnAdministration administration;
+
+    private SampleData(EmbeddedBroker broker, String vpnName) {
+        vpn = broker.broker().vpn(vpnName);
+        administration = broker.broker().administration(vpnName);
+    }
+
+    /**
+     * Fills two VPNs alike and returns the lines of the dump. The default VPN's state is in checkpoint rows, and the
+     * second VPN's state is only in its log, so both stored forms are covered.
+     */
+    static List<String> dump() throws IOException, SQLException {
+        Path folder = Files.createTempDirectory("reprise-release");
+        try (EmbeddedMariaDb server = EmbeddedMariaDb.start(MariaDbSettings.temporary(folder));
+                Connection connection = server.connect();
+                Statement sql = connection.createStatement()) {
+            try (EmbeddedBroker broker = EmbeddedBroker.start(server.jdbcUrl(), server.user(), server.password())) {
+                SampleData first = new SampleData(broker, Broker.DEFAULT_VPN);
+                first.write();
+                first.awaitCheckpoint();
+
+                sql.execute("ALTER TABLE checkpoint ADD CONSTRAINT log_only CHECK (vpn <> '" + SECOND_VPN + "')");
+                broker.broker().createVpn(VpnName.of(SECOND_VPN), VpnSettings.DEFAULTS);
+                new SampleData(broker, SECOND_VPN).write();
+            }
+            sql.execute("ALTER TABLE checkpoint DROP CONSTRAINT log_only");
+            Path dump = folder.resolve("dump.sql");
+            DatabaseDump.write(server, EmbeddedMariaDb.DATABASE, dump);
+            return Files.readAllLines(dump);
+        }
+    }
+
+    static MessageBuilder message(String topic, String text) {
+        return Message.to(TopicName.of(topic)).text(text);
+    }
+
+    static Message detailedMessage(String vpnName) {
+        return message("backlog/eu", "order in " + vpnName)
+                .priority(7)
+                .messageId("ID:order-1")
+                .correlationId("request-1")
+                .replyTo(TopicName.of("replies"))
+                .type("order")
+                .publisher(new PublisherStamp("shop", 1))
+                .property("city", "Zürich")
+                .property("amount", 42L)
+                .build();
+    }
+
+    static Flow bind(MessageVpn vpn, String queue) {
+        return vpn.bind(new BindRequest(QUEUE, queue, "release-test"));
+    }
+
+    static Delivery next(DeliverySession session) {
+        return Objects.requireNonNull(session.receive(Duration.ofSeconds(30)), "No message was delivered");
+    }
+
+    private void write() {
+        backlog();
+        failedMessage("counted", DEFAULTS);
+        failedMessage("poison", DEFAULTS.with(EndpointAttributes.MAX_REDELIVERY, 2L));
+        createQueue("delayed", DEFAULTS);
+        publish(message("delayed/1", "later").deliveryTimeMillis(DELIVERY_TIME_MILLIS));
+        publish(message("prices/acme", "replaced").retained(true));
+        publish(message("prices/acme", "price in " + vpn.name()).retained(true));
+        preparedBranch();
+        runningReplay();
+    }
+
+    /** Recovery skips log entries only in whole index blocks, so this fills the first block. */
+    private void awaitCheckpoint() {
+        while (administration.statistics().lastCommitNo() <= INDEX_BLOCK_ENTRIES) {
+            publish(message("filler", ""));
+        }
+        Awaitility.await().until(() -> administration.statistics().tailFromCommitNo() >= INDEX_BLOCK_ENTRIES);
+    }
+
+    private void backlog() {
+        createQueue("backlog", DEFAULTS);
+        publish(message("backlog/eu", "acknowledged"));
+        vpn.commit(WorkUnit.publishing(detailedMessage(vpn.name()))).orThrow();
+        publish(message("backlog/us", LARGE_TEXT));
+        receive("backlog", 1, delivery -> vpn.commit(WorkUnit.acknowledging(delivery)));
+    }
+
+    private void failedMessage(String queue, EndpointSettings settings) {
+        createQueue(queue, settings);
+        publish(message(queue + "/1", "failed twice"));
+        receive(queue, 2, delivery -> vpn.fail(delivery).await());
+    }
+
+    private void preparedBranch() {
+        createQueue("xa", DEFAULTS);
+        publish(message("xa/1", "request"));
+        Message reply = message("xa/2", "reply").build();
+        receive("xa", 1, delivery -> vpn.prepare(BRANCH, WorkUnit.acknowledging(delivery).publish(reply)));
+    }
+
+    private void runningReplay() {
+        administration.createReplayLog(
+                "log",
+                ReplayLogSettings.DEFAULTS
+                        .with(ReplayLogAttributes.MAX_SPOOL_USAGE, 10L)
+                        .with(ReplayLogAttributes.INGRESS_ENABLED, true)
+                        .with(ReplayLogAttributes.EGRESS_ENABLED, true));
+        createQueue("replay", DEFAULTS.with(EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 100L));
+        WorkUnit events = new WorkUnit();
+        for (int i = 0; i < LOGGED; i++) {
+            events.publish(message("replay/1", "event " + i).build());
+        }
+        vpn.commit(events).orThrow();
+        administration.replays().start(QUEUE, "replay", ReplayRequest.from(new ReplayStart.Beginning()));
+        receive("replay", REPLAYED, delivery -> vpn.commit(WorkUnit.acknowledging(delivery)));
+        publish(message("replay/1", "event " + LOGGED));
+    }
+
+    private void createQueue(String name, EndpointSettings settings) {
+        administration.createEndpoint(QUEUE, name, settings, List.of(TopicFilter.of(name + "/>")));
+    }
+
+    private void publish(MessageBuilder message) {
+        vpn.commit(WorkUnit.publishing(message.build())).orThrow();
+    }
+
+    private void receive(String queue, int count, Function<Delivery, CommitOutcome> settle) {
+        try (Flow flow = bind(vpn, queue)) {
+            DeliverySession session = flow.openSession();
+            for (int i = 0; i < count; i++) {
+                settle.apply(next(session)).orThrow();
+            }
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Compatibility tests against the stored data, HTTP API and Java API of the released version. */
+@NullMarked
+package io.reprise.broker.it.release;
+
+import org.jspecify.annotations.NullMarked;
