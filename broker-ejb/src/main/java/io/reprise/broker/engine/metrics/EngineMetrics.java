@@ -119,7 +119,8 @@ public final class EngineMetrics {
     public void pushesFrom(Source<List<PushStatistics>> source) {
         CounterWithCallback.builder()
                 .name("reprise_pushed_messages_total")
-                .help("Messages of REST delivery points, by outcome: acknowledged, failed, unreached (not sent).")
+                .help("Webhook messages by outcome: acknowledged, failed, or unreached (the target was "
+                        + "unreachable or throttling).")
                 .labelNames("vpn", "outcome")
                 .callback(callback -> source.forEach((vpn, points) -> {
                     callback.call(sum(points, PushStatistics::ackedMsgs), vpn, "acknowledged");

@@ -339,7 +339,7 @@ public enum ErrorCode {
             SempStatus.NOT_ALLOWED,
             503,
             Retry.NO,
-            "The database denied access, or the schema does not exist."),
+            "The database denied access, or the schema is missing or newer than this broker."),
     LOG_INCOMPLETE(
             "log-incomplete",
             STORE,

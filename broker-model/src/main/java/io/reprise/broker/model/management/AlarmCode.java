@@ -53,7 +53,7 @@ public enum AlarmCode {
     /** Of a REST consumer. */
     REST_CONSUMER_DOWN(
             "REST consumer",
-            "A REST delivery point cannot reach a target. Messages wait without using up attempts.",
+            "A REST delivery point's target is unreachable or throttling. Messages wait without using up attempts.",
             "Start the target, or correct `remoteHost`, `remotePort`, `tlsEnabled` or its certificate. "
                     + "The target must be in `reprise.web.push.allowedTargets`. The broker retries every "
                     + "`retryDelay`."),

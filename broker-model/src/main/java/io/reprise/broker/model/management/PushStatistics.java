@@ -11,7 +11,7 @@ package io.reprise.broker.model.management;
  * @param postedMsgs messages whose request was at least partly sent
  * @param ackedMsgs answered with 2xx, and acknowledged
  * @param failedMsgs attempts that got no 2xx response
- * @param unreachedMsgs messages that were not sent as the target could not be reached: not counted as delivered
+ * @param unreachedMsgs messages returned uncounted because the target was unreachable or throttling
  * @param refusedAttempts attempts skipped because the target is not on the allow list
  */
 public record PushStatistics(

@@ -19,8 +19,9 @@ public enum ActivationProperty {
             "destination",
             "text",
             "",
-            "A bound `jakarta.jms` Queue or Topic by its JNDI name; otherwise the text after the last `/` is the name."),
-    DESTINATION_LOOKUP("destinationLookup", "text", "", "The same; the standard name for a JNDI name. It wins over `destination`."),
+            "JNDI name of a Queue or Topic. If nothing is bound there, the text after the last `/` is the"
+                    + " destination's name."),
+    DESTINATION_LOOKUP("destinationLookup", "text", "", "The standard equivalent of `destination`. It takes precedence."),
     DESTINATION_TYPE(
             "destinationType",
             "`jakarta.jms.Queue`, `jakarta.jms.Topic`, `javax.jms.Queue`, `javax.jms.Topic`, `Queue`, `Topic`",
@@ -35,14 +36,14 @@ public enum ActivationProperty {
             "subscriptionDurability",
             "`Durable`, `NonDurable`",
             "NonDurable",
-            "Whether a topic's subscription outlives the bean. One that doesn't begins when the bean is activated and ends when it is"
-                    + " deactivated: a temporary topic endpoint, with acknowledgements and redelivery while it lives."),
+            "Whether a topic subscription outlives the bean. A non-durable one uses a temporary endpoint,"
+                    + " with acknowledgements and redelivery, while the bean is active."),
     SUBSCRIPTION_NAME("subscriptionName", "text", "", "The name of a durable or shared subscription."),
     SHARE_SUBSCRIPTIONS(
             "shareSubscriptions",
             "`true`, `false`",
             "false",
-            "Whether all consumers that name the subscription get its messages in turn, instead of one alone."),
+            "Whether several consumers can share the subscription's messages."),
     CLIENT_ID("clientId", "text", "", "The client id; part of a durable subscription's identity.", "clientID"),
     CONNECTION_FACTORY_LOOKUP(
             "connectionFactoryLookup",
@@ -53,7 +54,7 @@ public enum ActivationProperty {
             "messageSelector",
             "a selector of Jakarta Messaging 3.1 §3.8",
             "",
-            "Which messages the bean gets. Of a durable subscription: which are kept for it."),
+            "Filters the messages that the bean receives. A durable subscription stores only matching messages."),
     MAX_SESSION(
             "maxSession",
             "1–10000",
@@ -65,34 +66,34 @@ public enum ActivationProperty {
             "setupAttempts",
             "-1 and more; -1 is for ever",
             "-1",
-            "How often a missing destination is looked for.",
+            "Number of attempts to find a missing destination.",
             "reconnectAttempts"),
     SETUP_INTERVAL(
-            "setupInterval", "milliseconds, or ISO 8601 as `PT5S`", "2000", "The time between two of these attempts."),
+            "setupInterval", "milliseconds, or ISO 8601 as `PT5S`", "2000", "Interval between those attempts."),
     USER(
             "user",
             "a user of the server's application security domain, with `password`",
             "",
-            "Who consumes, for the access rules of the VPN: needs the role `reprise-client`. Without it beans consume as client username"
-                    + " `default`.",
+            "The user to whom access rules apply; needs the role `reprise-client`. If omitted, the client"
+                    + " username is `default`.",
             "userName"),
     PASSWORD("password", "with `user`", "", "The user's password. A wrong one fails the activation."),
     VPN(
             "vpn",
             "the name of a VPN",
             "default",
-            "The message VPN; one that does not exist yet is waited for, and named in the health."),
+            "The message VPN. If it is missing, the bean waits and the health check names it."),
     SUBSCRIPTIONS(
             "subscriptions",
             "topic filters, separated by commas",
             "",
-            "Filters that the queue shall attract; missing ones are added."),
+            "Topic subscriptions to add to the queue if they are missing."),
     AUTO_CREATE(
             "autoCreate",
             "`true`, `false`",
             "false",
-            "Whether a missing queue is created, switched on, respecting times to live. A queue that is declared in the server"
-                    + " is created without this, with the Jakarta Messaging defaults."),
+            "Whether to create a missing queue, enabled and with time to live respected. A queue declared"
+                    + " in the server is always created, with the Jakarta Messaging defaults."),
     ACCESS_TYPE(
             EndpointAttributes.ACCESS_TYPE,
             "Sets the access type of the bean's queue or durable subscription. Changing it requires the rights of the endpoint's owner."),
@@ -122,61 +123,59 @@ public enum ActivationProperty {
             "deserializationAllowList",
             "classes and packages, separated by commas; `*`",
             "*",
-            "What an ObjectMessage may bring to life."),
+            "Classes that an ObjectMessage may deserialize."),
     USE_JNDI(
             "useJNDI",
             "`true`, `false`",
             "true",
-            "Legacy. `false`: the destination is a name as it stands, slashes and all."),
+            "Legacy. With `false`, the destination is a literal name, including any slashes."),
     RECONNECT_INTERVAL("reconnectInterval", "seconds", "", "Legacy. `setupInterval` in seconds."),
     PREFETCH(
             EndpointAttributes.PREFETCH,
-            "How many messages are sent ahead to each session and not yet presented; 0 inherits the endpoint's, `none`"
-                    + " fetches on demand."),
+            "Messages prefetched per session. 0 uses the endpoint's setting, and `none` disables prefetch."),
     MAX_REDELIVERY(
             EndpointAttributes.MAX_REDELIVERY,
-            "Wins over the endpoint's for this bean's failures: total deliveries of a message, 0 is no limit."),
+            "Maximum total deliveries of a message that fails in this bean; 0 means no limit."),
     REDELIVERY_DELAY_ENABLED(
             EndpointAttributes.REDELIVERY_DELAY_ENABLED,
-            "Likewise: whether a message that failed here waits before it comes again."),
+            "Whether redelivery is delayed after a failure in this bean."),
     REDELIVERY_DELAY_INITIAL_INTERVAL(
-            EndpointAttributes.REDELIVERY_DELAY_INITIAL_INTERVAL, "Likewise: the wait after the first failure."),
-    REDELIVERY_DELAY_MAX_INTERVAL(EndpointAttributes.REDELIVERY_DELAY_MAX_INTERVAL, "Likewise: the longest wait."),
+            EndpointAttributes.REDELIVERY_DELAY_INITIAL_INTERVAL, "Delay after the first failure."),
+    REDELIVERY_DELAY_MAX_INTERVAL(EndpointAttributes.REDELIVERY_DELAY_MAX_INTERVAL, "Maximum redelivery delay."),
     REDELIVERY_DELAY_MULTIPLIER(
             EndpointAttributes.REDELIVERY_DELAY_MULTIPLIER,
-            "Likewise: by how much each wait is longer than the one before."),
+            "Growth of the delay after each failure; 200 doubles it."),
     MAX_SEQUENTIAL_DELIVERY_FAILURES(
             "maxSequentialDeliveryFailures",
             "0–2147483647",
             "0",
-            "After so many failed deliveries in a row, in all sessions and of at least two different messages, the bean"
-                    + " is paused; 0 is never. A success ends the row."),
+            "Pauses the bean after this many consecutive failures across its sessions, involving at least"
+                    + " two messages. 0 disables pausing."),
     FAILURE_PAUSE_INTERVAL(
             "failurePauseInterval",
             "milliseconds, or ISO 8601 as `PT5M`; 0 is for ever",
             "0",
-            "How long such a pause lasts, if no administrator ends it."),
+            "Time after which a bean that was paused by failures resumes."),
 
     REPLAY_FROM(
             ReplayWish.FROM,
             ReplayLocation.ALLOWED,
             "",
-            "From where the replay log is replayed to the bean's endpoint, which is exclusive, before the bean gets its first message;"
-                    + " relative times count back from then. A replay that is refused fails the activation with the reason."),
+            "Start position of a replay to the bean's exclusive endpoint, requested before the first "
+                    + "delivery. A rejected replay fails the activation."),
     REPLAY_ID(
             ReplayWish.ID,
             ReplayWish.ID_ALLOWED,
             "",
-            "The name of that replay; needed with `replayFrom`. One that was accepted before is not started again, however"
-                    + " often the bean is deployed: another replay needs another name."),
+            "Identifies the replay; required with `replayFrom`. Each id starts one replay, however often "
+                    + "the bean is deployed."),
 
     TOPIC_DELIVERY(
             LiveWish.TOPIC_DELIVERY,
             "`guaranteed`, `direct`",
             "guaranteed; direct with `snapshot`, `history` or `conflate`",
-            "How a bean without durable subscription gets a topic's messages: from an endpoint, or `direct`, as a live subscriber:"
-                    + " snapshot or history first, then what is published, without acknowledgement or redelivery. Stopped and started"
-                    + " again it gets what it missed, or snapshots."),
+            "`guaranteed` uses a temporary endpoint. `direct` makes the bean a live subscriber, with "
+                    + "snapshots and recovery but no acknowledgement or redelivery."),
     SNAPSHOT(
             LiveWish.SNAPSHOT,
             "`true`, `false`",
@@ -186,7 +185,8 @@ public enum ActivationProperty {
             LiveWish.HISTORY,
             "0–2147483647",
             "0",
-            "How many of the newest guaranteed messages of each subject a live subscriber first gets instead, if there are any."),
+            "Number of recent guaranteed messages per subject that a live subscriber receives first, "
+                    + "instead of the snapshot."),
     CONFLATE(
             LiveWish.CONFLATE,
             "milliseconds, or ISO 8601 as `PT0.5S`; 0 is not at all",
@@ -246,7 +246,7 @@ public enum ActivationProperty {
     }
 
     ActivationProperty(String key, Support support, String defaultText) {
-        this(key, support, defaultText, support == Support.LEGACY ? "Legacy. Without meaning here." : "Not built yet.");
+        this(key, support, defaultText, support == Support.LEGACY ? "Accepted for compatibility; has no effect." : "Not supported. Set it on the queue.");
     }
 
     ActivationProperty(String key, Support support, String defaultText, String text, String... aliases) {

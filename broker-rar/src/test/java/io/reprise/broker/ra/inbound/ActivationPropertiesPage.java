@@ -8,14 +8,14 @@ final class ActivationPropertiesPage {
         StringBuilder page = new StringBuilder("""
                 # Activation properties
 
-                Produced from `ActivationProperty`; do not edit. The effective values are in the server's log. WildFly drops unknown
+                Generated from `ActivationProperty`; do not edit. The effective values are in the server's log. WildFly drops unknown
                 names with a warning.
 
                 Invalid values do not fail the deployment, because that would abort the server's boot. The bean receives nothing, an error
                 is logged, the `adapter` health check is down and the alarm `activation-invalid` names the properties. Mistakes that Artemis
                 tolerates, such as `subscriptionDurability=Durable` on a queue, only cause a warning.
 
-                | name | allowed | default | also called | |
+                | Name | Allowed | Default | Aliases | Meaning |
                 |---|---|---|---|---|
                 """);
         for (ActivationProperty property : ActivationProperty.values()) {
