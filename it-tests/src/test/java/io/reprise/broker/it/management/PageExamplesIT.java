@@ -2,6 +2,7 @@ package io.reprise.broker.it.management;
 
 import static io.reprise.broker.it.management.Api.as;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.suite.SharedBroker;
@@ -91,6 +92,17 @@ class PageExamplesIT extends ManagementSuite {
         runPage("README.md");
 
         await().atMost(TIMEOUT).untilAsserted(() -> assertThat(Api.depth("audit")).isEqualTo(2));
+    }
+
+    @Test
+    void failsWhenAPageShowsAWrongResponse() {
+        List<CurlExample> block = blocks("docs/snapshots.md").get(0);
+        CurlExample publish = block.get(0);
+        CurlExample read = block.get(block.size() - 1);
+
+        assertThatThrownBy(() -> check(publish.expecting(read.expected())))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("SNAPSHOT");
     }
 
     private static List<List<CurlExample>> blocks(String page) {
