@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.qpid.jms.meta.JmsConsumerInfo;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,7 @@ final class ConsumerLink {
     private final Runnable unbind;
     private final Set<ClientDelivery> unsettled = new LinkedHashSet<>();
     private boolean closing;
+    private int receiving;
     private volatile boolean released;
 
     ConsumerLink(JmsConsumerInfo info, Flow flow, ConnectionResources resources) {
@@ -66,21 +68,33 @@ final class ConsumerLink {
      */
     @Nullable
     ClientDelivery receive(long timeoutMillis) throws JMSException {
-        return buffered(await(timeoutMillis));
+        return buffered(() -> await(timeoutMillis));
     }
 
     /** The next message if one is there now, buffered; else as {@link #receive}. */
     @Nullable
     ClientDelivery receiveNow() throws JMSException {
-        return buffered(line.receiveNow());
+        return buffered(line::receiveNow);
     }
 
-    private @Nullable ClientDelivery buffered(@Nullable Delivery delivery) throws JMSException {
-        if (delivery != null) {
-            return buffer(delivery);
+    /** The engine session stays open meanwhile: closing it would count a message that the application has not seen. */
+    private @Nullable ClientDelivery buffered(Supplier<@Nullable Delivery> source) throws JMSException {
+        synchronized (this) {
+            receiving++;
         }
-        requireAlive();
-        return null;
+        try {
+            Delivery delivery = source.get();
+            if (delivery != null) {
+                return buffer(delivery);
+            }
+            requireAlive();
+            return null;
+        } finally {
+            synchronized (this) {
+                receiving--;
+            }
+            endIfSettled();
+        }
     }
 
     private @Nullable Delivery await(long timeoutMillis) {
@@ -172,7 +186,7 @@ final class ConsumerLink {
     private void endIfSettled() {
         boolean ended;
         synchronized (this) {
-            ended = closing && unsettled.isEmpty();
+            ended = closing && receiving == 0 && unsettled.isEmpty();
         }
         if (ended) {
             resources.remove(unbind);

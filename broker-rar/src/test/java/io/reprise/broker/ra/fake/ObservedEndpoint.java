@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the state of a real endpoint and records what its consumers do. Returning a message waits until the engine has stored
@@ -40,6 +41,7 @@ public final class ObservedEndpoint {
     private final Set<DeliverySession> sessions = ConcurrentHashMap.newKeySet();
     private final AtomicInteger releases = new AtomicInteger();
     private final AtomicInteger givenBack = new AtomicInteger();
+    private volatile Runnable afterReceiveNow = () -> {};
 
     ObservedEndpoint(InMemoryBroker engine, String vpn, EndpointKind kind, String name) {
         this.engine = engine;
@@ -68,6 +70,11 @@ public final class ObservedEndpoint {
             texts.put(stored.msgId(), new String(stored.message().body(), StandardCharsets.UTF_8));
         }
         return waiting.stream().map(message -> texts.get(message.msgId()) + ":" + message.deliveryCount()).toList();
+    }
+
+    /** Runs an action after the engine has answered a non-blocking receive and before the caller gets the answer. */
+    public void afterReceiveNow(Runnable action) {
+        afterReceiveNow = action;
     }
 
     public int readyCount() {
@@ -130,6 +137,12 @@ public final class ObservedEndpoint {
     final class RecordingSession extends Decorator<DeliverySession> {
         RecordingSession(DeliverySession target) {
             super(DeliverySession.class, target);
+        }
+
+        public @Nullable Delivery receiveNow() {
+            Delivery delivery = target.receiveNow();
+            afterReceiveNow.run();
+            return delivery;
         }
 
         public void release(Delivery delivery) {
