@@ -12,6 +12,7 @@ import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -284,7 +285,13 @@ class DeliveryRaceTest {
                     DeliverySession mine = Objects.requireNonNull(session.get());
                     Delivery delivery = mine.receive(SHORT);
                     if (delivery != null) {
-                        broker.vpn.commit(WorkUnit.acknowledging(delivery)).orThrow();
+                        CommitOutcome outcome = broker.vpn.commit(WorkUnit.acknowledging(delivery));
+                        if (outcome instanceof CommitOutcome.Rejected rejected) {
+                            assertThat(rejected.code()).isEqualTo(ErrorCode.DELIVERY_LOST);
+                        } else {
+                            outcome.orThrow();
+                            done.incrementAndGet();
+                        }
                     } else {
                         session.compareAndSet(mine, flow.openSession());
                     }
@@ -305,6 +312,7 @@ class DeliveryRaceTest {
 
         assertThat(broker.spooled("q")).isZero();
         assertThat(broker.figures("q").acknowledgedMsgs()).isEqualTo(MESSAGES);
+        assertThat(done).as("successful commits").hasValue(MESSAGES);
         sessions.forEach(session -> Objects.requireNonNull(session.get()).close());
         broker.awaitCommitter();
         assertThat(broker.figures("q").inFlightMsgCount()).isZero();

@@ -1,12 +1,10 @@
 package io.reprise.broker.it.adapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.it.adapter.probe.BadBean;
 import io.reprise.broker.it.adapter.probe.LiveBean;
 import io.reprise.broker.it.adapter.probe.WaitingBean;
-import io.reprise.broker.it.server.ServerFailure;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SharedBroker;
 import java.time.Duration;
@@ -194,11 +192,17 @@ class LifecycleIT {
     }
 
     @Test
-    void areRefusedWithEveryBadPropertyNamed() {
+    void reportEveryInvalidPropertyInTheLogAndInHealth() {
         ProbeApplication bad = ProbeApplication.shared("bad");
         ServerLog log = ServerLog.fromNow();
 
-        assertThatThrownBy(() -> bad.deploy(BadBean.class)).isInstanceOf(ServerFailure.class);
+        bad.deploy(BadBean.class);
+        try {
+            Awaitility.await().atMost(PATIENCE).until(() -> client.health().contains("maxSession = 'many'"));
+        } finally {
+            bad.undeploy();
+        }
+        client.awaitReady(PATIENCE);
 
         assertThat(log.containing("maxSession = 'many'")).isNotEmpty();
         assertThat(log.containing("messageSelector = 'a =': Parse error at line 1, column 3"))
