@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -97,8 +99,14 @@ class UndeliveredTest extends EmbeddedFixture {
         abstract void receiveAndEnd(UndeliveredTest test) throws Exception;
     }
 
+    @Test
+    @Tag("system")
+    void deadLettersOnlyTheReceivedMessageWhenTheJvmHalts() throws Exception {
+        onlyTheMessageThatTheApplicationSawIsUndeliveredAndTheOthersAreNew(Ending.VIRTUAL_MACHINE_HALTED);
+    }
+
     @ParameterizedTest
-    @EnumSource(Ending.class)
+    @EnumSource(names = "VIRTUAL_MACHINE_HALTED", mode = EnumSource.Mode.EXCLUDE)
     void onlyTheMessageThatTheApplicationSawIsUndeliveredAndTheOthersAreNew(Ending ending) throws Exception {
         broker.administration()
                 .changeEndpoint(

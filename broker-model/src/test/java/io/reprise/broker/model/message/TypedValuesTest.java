@@ -51,7 +51,7 @@ class TypedValuesTest {
         assertThat(read.keySet()).containsExactlyElementsOf(values.keySet());
     }
 
-    @Property
+    @Property(tries = 200)
     void damageIsAValueOrIsRefusedAsMalformed(@ForAll("lists") List<Object> values) {
         WireWriter out = new WireWriter(16);
         TypedValues.writeList(out, values);

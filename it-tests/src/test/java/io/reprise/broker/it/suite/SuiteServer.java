@@ -21,6 +21,8 @@ public final class SuiteServer {
                 .withDatabase(schema.jdbcUrl() + "?" + ServerSettings.JDBC_OPTIONS, schema.user(), schema.password())
                 .withJavaOptions(JavaProcess.serverOptions())
                 .withProperty("reprise.web.push.allowedTargets", "127.0.0.1")
+                // Recovery otherwise waits 20 seconds before it rolls back a branch that has no commit record.
+                .withProperty("JTAEnvironmentBean.orphanSafetyInterval", "3000")
                 .withMdbPool(30)
                 .withRecoveryEvery(1);
         for (ApplicationUser user : SuiteUsers.ALL) {
