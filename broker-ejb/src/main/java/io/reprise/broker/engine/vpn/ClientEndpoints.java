@@ -47,7 +47,8 @@ final class ClientEndpoints implements EndpointAdministration {
         return all.createEndpoint(kind, name, owned(settings), subscriptions);
     }
 
-    private void requireSubscribe(TopicFilter filter) {
+    @Override
+    public void requireSubscribe(TopicFilter filter) {
         if (!filter.isException()) {
             access.requireSubscribe(directory(), filter);
         }

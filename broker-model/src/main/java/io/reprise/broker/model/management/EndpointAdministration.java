@@ -52,6 +52,13 @@ public interface EndpointAdministration {
      */
     void addSubscription(EndpointKind kind, String name, TopicFilter filter);
 
+    /**
+     * Checks that the caller may subscribe to the filter, without changing anything. An administrator always may.
+     *
+     * @throws io.reprise.broker.model.error.BrokerException {@code ACCESS_DENIED}
+     */
+    default void requireSubscribe(TopicFilter filter) {}
+
     /** Removes every message that is not in flight; how many that were. */
     long purge(EndpointKind kind, String name);
 

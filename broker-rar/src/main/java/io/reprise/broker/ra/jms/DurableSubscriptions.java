@@ -8,6 +8,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.selector.SelectorParser;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -94,19 +95,44 @@ public final class DurableSubscriptions {
     }
 
     private void adapt(EndpointView view, Request request) {
-        if (!view.settings().selector().equals(request.selector())) {
+        if (view.subscriptions().isEmpty()) {
+            Idempotent.create(() -> endpoints.addSubscription(EndpointKind.TOPIC_ENDPOINT, view.name(), request.topic()));
+            adapt(findOrCreate(request), request);
+        } else if (!view.subscriptions().equals(List.of(request.topic()))) {
+            recreate(view, request);
+        } else if (!view.settings().selector().equals(request.selector())) {
             requireUnused(view.name());
             select(view, request.selector());
             logRecreated(view, "selector");
         }
-        if (view.subscriptions().isEmpty()) {
-            Idempotent.create(() -> endpoints.addSubscription(EndpointKind.TOPIC_ENDPOINT, view.name(), request.topic()));
-        } else if (!view.subscriptions().equals(List.of(request.topic()))) {
-            requireUnused(view.name());
-            endpoints.deleteEndpoint(EndpointKind.TOPIC_ENDPOINT, view.name());
-            create(request);
-            logRecreated(view, "topic");
+    }
+
+    /** Every check comes before the deletion, so that a refused request keeps the messages. */
+    private void recreate(EndpointView view, Request request) {
+        requireUnused(view.name());
+        endpoints.requireSubscribe(request.topic());
+        if (!request.selector().isBlank()) {
+            SelectorParser.parse(request.selector());
         }
+        refuseLossByModeChange(view, request.topic());
+        endpoints.deleteEndpoint(EndpointKind.TOPIC_ENDPOINT, view.name());
+        create(request);
+        logRecreated(view, "topic");
+    }
+
+    /** Changing {@code reprise.mode} adds or removes Artemis's topic prefix although the application has not changed. */
+    private void refuseLossByModeChange(EndpointView view, TopicFilter topic) {
+        if (withoutPrefix(view.subscriptions().get(0)).equals(withoutPrefix(topic))
+                && endpoints.endpointStatistics(EndpointKind.TOPIC_ENDPOINT, view.name()).spooledMsgCount() > 0) {
+            throw new BrokerException(
+                    ErrorCode.NOT_ALLOWED,
+                    "Subscription '" + view.name() + "' still has messages of topic " + view.subscriptions()
+                            + ". Consume them in the previous reprise.mode, or delete them");
+        }
+    }
+
+    private static String withoutPrefix(TopicFilter topic) {
+        return topic.pattern().replaceFirst("^jms\\.topic\\.", "");
     }
 
     private static void logRecreated(EndpointView view, String changed) {
