@@ -58,11 +58,6 @@ class OnRepriseIT extends PortableApplications {
     }
 
     @Override
-    void awaitSubscriber() {
-        Installation.awaitSubscriber();
-    }
-
-    @Override
     long messageCount(String queue) {
         RepriseClient broker = Installation.client();
         return broker.depth(queue) + broker.statistic(queue, "acknowledgedMsgs");

@@ -56,9 +56,6 @@ abstract class PortableApplications {
     /** Called once, when the server first runs and before any application is deployed. */
     void serverStarted(ServerManagement management) {}
 
-    /** Waits until the bean on the topic has subscribed, if deployment does not guarantee that. */
-    void awaitSubscriber() {}
-
     /** How many messages the broker under test has taken through the queue. */
     abstract long messageCount(String queue);
 
@@ -80,8 +77,6 @@ abstract class PortableApplications {
 
     @Test
     void injectedContextReachesBeansOnAnnotatedDestinations() throws Exception {
-        awaitSubscriber();
-
         sendAndExpect("/annotations/greet", "from queue", "from topic");
     }
 
