@@ -36,7 +36,8 @@ public final class Call {
 
     /** The first argument of the given type. */
     public <T> T argument(Class<T> type) {
-        return type.cast(Stream.of(arguments).filter(type::isInstance).findFirst().orElseThrow());
+        return type.cast(
+                Stream.of(arguments).filter(type::isInstance).findFirst().orElseThrow());
     }
 
     /** False while the call runs, and if it threw. */

@@ -91,7 +91,11 @@ public final class TestEngine implements AutoCloseable {
     public void createEndpoint(EndpointKind kind, String name, String... filters) {
         EndpointSettings settings = EndpointSettings.clientCreated(kind)
                 .with(Map.of("permission", "consume", "maxMsgSize", PayloadType.MAX_BYTES));
-        vpn().createEndpoint(kind, name, settings, Stream.of(filters).map(TopicFilter::of).toList());
+        vpn().createEndpoint(
+                        kind,
+                        name,
+                        settings,
+                        Stream.of(filters).map(TopicFilter::of).toList());
     }
 
     public void changeEndpoint(EndpointKind kind, String name, Map<String, ?> change) {
@@ -158,9 +162,12 @@ public final class TestEngine implements AutoCloseable {
 
     /** Hides a health check, as if its component had never started. */
     public void hideHealth(String name) {
-        spy.intercept(Broker.class, "health", call -> broker().health().stream()
-                .filter(check -> !check.name().equals(name))
-                .toList());
+        spy.intercept(
+                Broker.class,
+                "health",
+                call -> broker().health().stream()
+                        .filter(check -> !check.name().equals(name))
+                        .toList());
     }
 
     @Override

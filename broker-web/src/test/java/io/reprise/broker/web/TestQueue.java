@@ -78,7 +78,8 @@ public final class TestQueue {
     /** Waits until the queue holds exactly these messages, all available, given as message id to delivery count. */
     public void awaitBacklog(Map<Long, Integer> deliveryCounts) {
         await().untilAsserted(() -> {
-            List<MessageView> backlog = engine.vpn().messages(EndpointKind.QUEUE, name).after(0, 100);
+            List<MessageView> backlog =
+                    engine.vpn().messages(EndpointKind.QUEUE, name).after(0, 100);
             assertThat(backlog).allMatch(message -> message.state() == MessageState.FREE);
             assertThat(backlog.stream().collect(Collectors.toMap(MessageView::msgId, MessageView::deliveryCount)))
                     .isEqualTo(deliveryCounts);
@@ -104,9 +105,12 @@ public final class TestQueue {
         return switch (call.name()) {
             case "commit" -> accepted(call, call.result(CommitOutcome.class));
             case "submit" -> accepted(call, call.result(PendingOutcome.class).await());
-            case "release", "fail" -> Stream.of("failed " + call.argument(Delivery.class).msgId());
-            case "giveBack" -> Stream.of("returned " + call.argument(Delivery.class).msgId());
-            case "reject" -> Stream.of("rejected " + call.argument(Delivery.class).msgId());
+            case "release", "fail" ->
+                Stream.of("failed " + call.argument(Delivery.class).msgId());
+            case "giveBack" ->
+                Stream.of("returned " + call.argument(Delivery.class).msgId());
+            case "reject" ->
+                Stream.of("rejected " + call.argument(Delivery.class).msgId());
             case "close" -> Stream.of("closed");
             default -> Stream.empty();
         };

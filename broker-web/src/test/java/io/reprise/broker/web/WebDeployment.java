@@ -194,7 +194,8 @@ final class WebDeployment implements AutoCloseable {
     /** What {@code undertow-handlers.conf} has the server do. */
     private static HttpHandler handlersOfTheServer(HttpHandler next) {
         try (InputStream conf = Files.newInputStream(Path.of("src/main/webapp/WEB-INF/undertow-handlers.conf"))) {
-            return Handlers.predicates(PredicatedHandlersParser.parse(conf, WebDeployment.class.getClassLoader()), next);
+            return Handlers.predicates(
+                    PredicatedHandlersParser.parse(conf, WebDeployment.class.getClassLoader()), next);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }

@@ -84,7 +84,8 @@ public final class EmbeddedBroker implements AutoCloseable {
             Broker broker = EngineBroker.open(
                     () -> Database.connect(jdbcUrl, user, password, DatabaseOptions.from(configuration)),
                     threads.forEngine(),
-                    EngineSettings.from(configuration, "embedded-" + ProcessHandle.current().pid()),
+                    EngineSettings.from(
+                            configuration, "embedded-" + ProcessHandle.current().pid()),
                     InstantSource.system());
             done = true;
             return new EmbeddedBroker(threads, broker);
@@ -100,12 +101,16 @@ public final class EmbeddedBroker implements AutoCloseable {
         if (file.isEmpty()) {
             return;
         }
-        OnConflict onConflict = OnConflict.valueOf(configuration.text(EngineKeys.DEFINITIONS_CONFLICT).toUpperCase(Locale.ROOT));
+        OnConflict onConflict = OnConflict.valueOf(
+                configuration.text(EngineKeys.DEFINITIONS_CONFLICT).toUpperCase(Locale.ROOT));
         ImportPlan plan = broker.definitions().importDocument(readDefinitions(file), ImportOptions.of(onConflict));
         if (!plan.problems().isEmpty()) {
             throw new BrokerException(
                     ErrorCode.INVALID_PARAMETER,
-                    "Cannot apply " + file + ": " + plan.problems().stream().map(DefinitionProblem::text).toList());
+                    "Cannot apply " + file + ": "
+                            + plan.problems().stream()
+                                    .map(DefinitionProblem::text)
+                                    .toList());
         }
     }
 
@@ -165,12 +170,7 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     private void create(EndpointName queue, EndpointSettings settings) {
         try {
-            administration()
-                    .createEndpoint(
-                            EndpointKind.QUEUE,
-                            queue.text(),
-                            settings,
-                            List.of());
+            administration().createEndpoint(EndpointKind.QUEUE, queue.text(), settings, List.of());
         } catch (BrokerException e) {
             if (e.code() != ErrorCode.ALREADY_EXISTS) {
                 throw e;

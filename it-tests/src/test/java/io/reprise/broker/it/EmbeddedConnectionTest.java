@@ -73,13 +73,15 @@ final class EmbeddedConnectionTest extends EmbeddedFixture {
         String temporary;
         try (JMSContext context = broker.connectionFactory().createContext()) {
             temporary = context.createTemporaryQueue().getQueueName();
-            context.createConsumer(queue).setMessageListener(message -> refusal.complete(catchThrowable(context::close)));
+            context.createConsumer(queue)
+                    .setMessageListener(message -> refusal.complete(catchThrowable(context::close)));
 
             put("a");
 
             assertThat(refusal.get(LONG, TimeUnit.MILLISECONDS)).isInstanceOf(IllegalStateRuntimeException.class);
         }
-        assertThat(broker.administration().endpoint(EndpointKind.QUEUE, temporary)).isEmpty();
+        assertThat(broker.administration().endpoint(EndpointKind.QUEUE, temporary))
+                .isEmpty();
     }
 
     @Test
@@ -90,7 +92,8 @@ final class EmbeddedConnectionTest extends EmbeddedFixture {
 
         await().atMost(Duration.ofMillis(LONG)).untilAsserted(() -> {
             System.gc();
-            assertThat(broker.administration().endpoint(EndpointKind.QUEUE, temporary)).isEmpty();
+            assertThat(broker.administration().endpoint(EndpointKind.QUEUE, temporary))
+                    .isEmpty();
             assertThat(Thread.getAllStackTraces().keySet())
                     .filteredOn(thread -> thread.getName().startsWith("QpidJMS"))
                     .isSubsetOf(before);
@@ -110,10 +113,15 @@ final class EmbeddedConnectionTest extends EmbeddedFixture {
     void contextWithAListenerIsNotALeak() throws Exception {
         CompletableFuture<Message> heard = new CompletableFuture<>();
         broker.connectionFactory().createContext().createConsumer(queue).setMessageListener(heard::complete);
-        String temporary = broker.connectionFactory().createContext().createTemporaryQueue().getQueueName();
+        String temporary = broker.connectionFactory()
+                .createContext()
+                .createTemporaryQueue()
+                .getQueueName();
         await().atMost(Duration.ofMillis(LONG)).until(() -> {
             System.gc();
-            return broker.administration().endpoint(EndpointKind.QUEUE, temporary).isEmpty();
+            return broker.administration()
+                    .endpoint(EndpointKind.QUEUE, temporary)
+                    .isEmpty();
         });
 
         put("a");
@@ -132,7 +140,8 @@ final class EmbeddedConnectionTest extends EmbeddedFixture {
         try (JMSContext context = factory.createContext("ann", "right")) {
             context.createProducer().send(standard, "low").setPriority(9).send(standard, "high");
             context.createConsumer(standard);
-            assertThat(context.createConsumer(standard).receiveBody(String.class, LONG)).isEqualTo("high");
+            assertThat(context.createConsumer(standard).receiveBody(String.class, LONG))
+                    .isEqualTo("high");
         }
     }
 
@@ -144,7 +153,8 @@ final class EmbeddedConnectionTest extends EmbeddedFixture {
         try {
             System.setProperty(EngineKeys.DEFINITIONS_FILE.name(), file.toString());
             restart();
-            assertThat(broker.administration().endpoint(EndpointKind.QUEUE, "defined")).isPresent();
+            assertThat(broker.administration().endpoint(EndpointKind.QUEUE, "defined"))
+                    .isPresent();
 
             System.setProperty("reprise.engine.cacheSize", "large");
             assertThatThrownBy(EmbeddedFixture::start).hasMessageContaining("reprise.engine.cacheSize");

@@ -40,7 +40,8 @@ final class EmbeddedSessionRulesTest extends EmbeddedFixture {
         put("a");
         try (QueueConnection stopped = ((QueueConnectionFactory) broker.connectionFactory()).createQueueConnection()) {
             QueueSession session = stopped.createQueueSession(false, Session.AUTO_ACKNOWLEDGE);
-            assertThat(session.createBrowser(queue).getEnumeration().hasMoreElements()).isTrue();
+            assertThat(session.createBrowser(queue).getEnumeration().hasMoreElements())
+                    .isTrue();
             FutureTask<Message> received = new FutureTask<>(session.createReceiver(queue)::receive);
             runUntilWaiting(received);
 
@@ -65,14 +66,16 @@ final class EmbeddedSessionRulesTest extends EmbeddedFixture {
                 topics::createTemporaryQueue,
                 () -> topics.createBrowser(queue));
 
-        assertThat(calls).allSatisfy(call -> assertThatThrownBy(call)
-                .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("Session cannot use"));
+        assertThat(calls)
+                .allSatisfy(call -> assertThatThrownBy(call)
+                        .isInstanceOf(IllegalStateException.class)
+                        .hasMessageContaining("Session cannot use"));
     }
 
     @Test
     void noLocalSkipsTheMessagesOfItsOwnConnection() throws Exception {
-        try (JMSContext own = context(); JMSContext other = context()) {
+        try (JMSContext own = context();
+                JMSContext other = context()) {
             JMSConsumer consumer = own.createConsumer(topic, "k = 1 OR k = 2", true);
 
             own.createProducer().setDisableMessageID(true).setProperty("k", 2).send(topic, "own");
@@ -90,12 +93,14 @@ final class EmbeddedSessionRulesTest extends EmbeddedFixture {
             first.setClientID("no-local");
             first.createDurableConsumer(topic, "s", null, true);
         }
-        try (JMSContext later = context(); JMSContext other = context()) {
+        try (JMSContext later = context();
+                JMSContext other = context()) {
             later.setClientID("no-local");
             later.createProducer().setDisableMessageID(true).send(topic, "own");
             other.createProducer().send(topic, "other");
 
-            assertThat(later.createDurableConsumer(topic, "s", null, true).receiveBody(String.class, LONG)).isEqualTo("other");
+            assertThat(later.createDurableConsumer(topic, "s", null, true).receiveBody(String.class, LONG))
+                    .isEqualTo("other");
         }
     }
 
@@ -117,9 +122,13 @@ final class EmbeddedSessionRulesTest extends EmbeddedFixture {
     void ownerConsumesFromATemporaryQueueTakenFromAHeader() throws Exception {
         try (JMSContext context = context()) {
             TemporaryQueue replies = context.createTemporaryQueue();
-            context.createProducer().setJMSReplyTo(replies).send(queue, "request").send(replies, "reply");
+            context.createProducer()
+                    .setJMSReplyTo(replies)
+                    .send(queue, "request")
+                    .send(replies, "reply");
 
-            JMSConsumer consumer = context.createConsumer(context.createConsumer(queue).receive(LONG).getJMSReplyTo());
+            JMSConsumer consumer = context.createConsumer(
+                    context.createConsumer(queue).receive(LONG).getJMSReplyTo());
 
             assertThat(consumer.receiveBody(String.class, LONG)).isEqualTo("reply");
             assertThatThrownBy(replies::delete).isInstanceOf(IllegalStateException.class);
@@ -141,7 +150,8 @@ final class EmbeddedSessionRulesTest extends EmbeddedFixture {
             context.createProducer().send(queue, context.createTextMessage());
             JMSConsumer consumer = context.createConsumer(queue);
 
-            assertThatThrownBy(() -> consumer.receiveBody(String.class, LONG)).isInstanceOf(MessageFormatRuntimeException.class);
+            assertThatThrownBy(() -> consumer.receiveBody(String.class, LONG))
+                    .isInstanceOf(MessageFormatRuntimeException.class);
 
             assertThat(shown(consumer.receive(LONG))).isEqualTo("null:1");
         }

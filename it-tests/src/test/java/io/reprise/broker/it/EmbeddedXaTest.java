@@ -25,7 +25,8 @@ final class EmbeddedXaTest extends EmbeddedFixture {
         try (XAJMSContext context = factory().createXAContext()) {
             XAResource resource = context.getXAResource();
             resource.start(xid, XAResource.TMNOFLAGS);
-            assertThat(context.createConsumer(queue).receiveBody(String.class, LONG)).isEqualTo("in");
+            assertThat(context.createConsumer(queue).receiveBody(String.class, LONG))
+                    .isEqualTo("in");
             context.createProducer().send(queue, "out");
             resource.end(xid, XAResource.TMSUCCESS);
             resource.prepare(xid);
@@ -76,7 +77,8 @@ final class EmbeddedXaTest extends EmbeddedFixture {
             new Thread(reaper).start();
             reaper.get();
 
-            assertThatThrownBy(() -> context.createProducer().send(queue, "late")).hasMessageContaining("rolled back");
+            assertThatThrownBy(() -> context.createProducer().send(queue, "late"))
+                    .hasMessageContaining("rolled back");
             assertThatThrownBy(consumer::receiveNoWait).hasMessageContaining("rolled back");
 
             Xid next = LocalXid.next();

@@ -107,7 +107,8 @@ public final class EndpointDirectory {
             selectors.remove(endpoint.id());
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "The stored selector of " + endpoint.label() + " is invalid. The endpoint keeps all messages until the selector is corrected.",
+                    "The stored selector of " + endpoint.label()
+                            + " is invalid. The endpoint keeps all messages until the selector is corrected.",
                     invalid);
         }
     }

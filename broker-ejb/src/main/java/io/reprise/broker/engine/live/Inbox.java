@@ -71,7 +71,8 @@ final class Inbox {
 
     /** Everything that waits; it is taken, and each is to be {@link #done}. Only when all that was taken before is done. */
     synchronized List<Heard> take() {
-        // The caller uses the batch without this monitor, so even an empty one must not be the list that producers fill.
+        // The caller uses the batch without this monitor, so even an empty one must not be the list that producers
+        // fill.
         List<Heard> taken = waiting;
         waiting = new ArrayList<>();
         directs.clear();

@@ -56,8 +56,7 @@ public final class EngineMetrics {
     public void rejectionsFrom(Source<Map<ErrorCode, Long>> source) {
         CounterWithCallback.builder()
                 .name("reprise_messages_rejected_by_reason_total")
-                .help(
-                        "Rejected sends by error code; see docs/errors.md. A code appears once it has occurred.")
+                .help("Rejected sends by error code; see docs/errors.md. A code appears once it has occurred.")
                 .labelNames("vpn", "reason")
                 .callback(callback -> source.forEach((vpn, rejections) ->
                         rejections.forEach((reason, count) -> callback.call(count, vpn, reason.slug()))))

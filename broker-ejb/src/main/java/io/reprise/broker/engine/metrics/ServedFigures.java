@@ -17,11 +17,7 @@ final class ServedFigures {
 
     private static void publishing(EngineMetrics metrics, EngineMetrics.Source<VpnStatistics> source) {
         metrics.counter(source, "reprise_messages_published_total", "Messages stored.", VpnStatistics::publishedMsgs);
-        metrics.counter(
-                source,
-                "reprise_messages_rejected_total",
-                "Rejected sends.",
-                VpnStatistics::rejectedMsgs);
+        metrics.counter(source, "reprise_messages_rejected_total", "Rejected sends.", VpnStatistics::rejectedMsgs);
         metrics.counter(
                 source,
                 "reprise_messages_duplicate_total",
@@ -44,7 +40,10 @@ final class ServedFigures {
                 "References to messages on all endpoints.",
                 VpnStatistics::spooledMsgCount);
         metrics.gauge(
-                source, "reprise_spooled_bytes", "Quota used by messages on all endpoints.", VpnStatistics::spooledBytes);
+                source,
+                "reprise_spooled_bytes",
+                "Quota used by messages on all endpoints.",
+                VpnStatistics::spooledBytes);
         metrics.gauge(
                 source,
                 "reprise_spool_quota_bytes",
@@ -84,10 +83,7 @@ final class ServedFigures {
                 VpnStatistics::runningReplays);
         metrics.counter(source, "reprise_replays_started_total", "Replays begun.", VpnStatistics::startedReplays);
         metrics.counter(
-                source,
-                "reprise_replays_completed_total",
-                "Replays completed.",
-                VpnStatistics::completedReplays);
+                source, "reprise_replays_completed_total", "Replays completed.", VpnStatistics::completedReplays);
         metrics.counter(
                 source,
                 "reprise_replays_failed_total",
@@ -106,11 +102,7 @@ final class ServedFigures {
     }
 
     private static void delivery(EngineMetrics metrics, EngineMetrics.Source<VpnStatistics> source) {
-        metrics.gauge(
-                source,
-                "reprise_buffered_messages",
-                "Prefetched messages.",
-                VpnStatistics::bufferedMsgCount);
+        metrics.gauge(source, "reprise_buffered_messages", "Prefetched messages.", VpnStatistics::bufferedMsgCount);
         metrics.gauge(
                 source,
                 "reprise_unacknowledged_messages",
@@ -122,22 +114,18 @@ final class ServedFigures {
                 "Messages acknowledged in prepared branches.",
                 VpnStatistics::inDoubtMsgCount);
         metrics.gauge(
-                source, "reprise_delayed_messages", "Messages waiting for a delivery or redelivery delay.", VpnStatistics::delayedMsgCount);
+                source,
+                "reprise_delayed_messages",
+                "Messages waiting for a delivery or redelivery delay.",
+                VpnStatistics::delayedMsgCount);
         metrics.gauge(
                 source,
                 "reprise_held_messages",
                 "Messages that are corrupt or cannot be dead-lettered.",
                 VpnStatistics::heldMsgCount);
         metrics.counter(
-                source,
-                "reprise_messages_redelivered_total",
-                "Messages redelivered.",
-                VpnStatistics::redeliveredMsgs);
-        metrics.counter(
-                source,
-                "reprise_messages_expired_total",
-                "Messages that expired.",
-                VpnStatistics::expiredMsgs);
+                source, "reprise_messages_redelivered_total", "Messages redelivered.", VpnStatistics::redeliveredMsgs);
+        metrics.counter(source, "reprise_messages_expired_total", "Messages that expired.", VpnStatistics::expiredMsgs);
         metrics.counter(
                 source,
                 "reprise_messages_redelivery_exceeded_total",

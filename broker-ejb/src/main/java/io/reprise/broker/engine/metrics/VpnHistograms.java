@@ -53,7 +53,12 @@ final class VpnHistograms {
 
     /** Exemplars would start a thread that never ends and keeps the class loader alive after an undeployment. */
     private static Histogram.Builder of(String name, String help) {
-        return Histogram.builder().name(name).help(help).labelNames("vpn").classicOnly().withoutExemplars();
+        return Histogram.builder()
+                .name(name)
+                .help(help)
+                .labelNames("vpn")
+                .classicOnly()
+                .withoutExemplars();
     }
 
     /** Observes one VPN. */

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * A stored message as a selector sees it: the header fields that it may name, the properties that the provider sets, the
  * application's own [JMS 3.1 §3.8.1.1]. What a message does not have is null, hence unknown.
  */
-record MessageFields(Message message, int deliveryCount, @Nullable DeadLetter death) implements Expression.Fields {
+record MessageFields(
+        Message message, int deliveryCount, @Nullable DeadLetter death) implements Expression.Fields {
     @Override
     public @Nullable Object value(String name) {
         return name.startsWith("JMS") ? reserved(name) : message.properties().get(name);

@@ -77,7 +77,10 @@ public final class EngineBroker implements Broker {
     private volatile String databaseDetail = NOT_TRIED;
 
     private EngineBroker(
-            Supplier<? extends VpnCatalog> connector, EngineThreads threads, EngineSettings settings, InstantSource clock) {
+            Supplier<? extends VpnCatalog> connector,
+            EngineThreads threads,
+            EngineSettings settings,
+            InstantSource clock) {
         this.connector = connector;
         this.parts = new Tenure.EngineParts(threads, settings, clock, () -> false);
         this.vpns = new EngineVpns(this::connected, this::databaseTrouble, parts, metrics, alarms, events);
@@ -108,7 +111,10 @@ public final class EngineBroker implements Broker {
      * @throws BrokerException naming what is wrong with the database or with the default VPN, or who owns it
      */
     public static EngineBroker open(
-            Supplier<? extends VpnCatalog> connector, EngineThreads threads, EngineSettings settings, InstantSource clock) {
+            Supplier<? extends VpnCatalog> connector,
+            EngineThreads threads,
+            EngineSettings settings,
+            InstantSource clock) {
         EngineBroker broker = new EngineBroker(connector, threads, settings, clock);
         boolean done = false;
         try {
@@ -127,7 +133,10 @@ public final class EngineBroker implements Broker {
 
     /** Starts a broker in the background; until it is up its VPNs say {@code VPN_STARTING}. */
     public static EngineBroker openSoon(
-            Supplier<? extends VpnCatalog> connector, EngineThreads threads, EngineSettings settings, InstantSource clock) {
+            Supplier<? extends VpnCatalog> connector,
+            EngineThreads threads,
+            EngineSettings settings,
+            InstantSource clock) {
         EngineBroker broker = new EngineBroker(connector, threads, settings, clock);
         broker.connectSoon(0);
         return broker;

@@ -192,9 +192,12 @@ final class EngineVpn implements MessageVpn {
                     settling.add(own);
                 } else if (!current || own.wasReturned()) {
                     settling.forEach(EngineDelivery::settlingFailed);
-                    String cause = current ? "has gone back to its endpoint" : "was delivered before the VPN was reopened";
+                    String cause =
+                            current ? "has gone back to its endpoint" : "was delivered before the VPN was reopened";
                     return refused(
-                            unit, ErrorCode.DELIVERY_LOST, "Nothing was committed: message " + own.msgId() + " " + cause);
+                            unit,
+                            ErrorCode.DELIVERY_LOST,
+                            "Nothing was committed: message " + own.msgId() + " " + cause);
                 }
             }
         }

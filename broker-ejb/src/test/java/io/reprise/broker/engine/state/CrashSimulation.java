@@ -289,8 +289,7 @@ final class CrashSimulation {
         needed.addAll(model.replayLog.keySet());
         model.endpoints
                 .values()
-                .forEach(endpoint -> endpoint.parts()
-                        .forEach(part -> needed.addAll(part.copies.keySet())));
+                .forEach(endpoint -> endpoint.parts().forEach(part -> needed.addAll(part.copies.keySet())));
         needed.removeAll(there);
         assertThat(needed).as("messages missing from the log").isEmpty();
     }

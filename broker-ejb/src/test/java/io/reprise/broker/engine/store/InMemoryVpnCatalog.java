@@ -61,7 +61,13 @@ public final class InMemoryVpnCatalog implements VpnCatalog {
         StoreRows rows = new StoreRows();
         rows.configuration.put(
                 Vpn.class,
-                new Vpn(name.text(), rows.originBits, clock.millis(), 0, SettingsJson.write(settings), FirstVersion.next()));
+                new Vpn(
+                        name.text(),
+                        rows.originBits,
+                        clock.millis(),
+                        0,
+                        SettingsJson.write(settings),
+                        FirstVersion.next()));
         stores.put(name.text(), new InMemoryVpnStore(name.text(), clock, rows));
     }
 

@@ -41,7 +41,10 @@ class L7TwoProcessesTest {
         database = TestDatabase.connect(
                 server.port(), DatabaseOptions.defaults().withLiveOwnerWait(Duration.ofSeconds(10)));
         owner = ChildJvm.start(
-                AppendingProcess.class, server.url(TestDatabase.schema(), proxy.port()), server.user(), server.password());
+                AppendingProcess.class,
+                server.url(TestDatabase.schema(), proxy.port()),
+                server.user(),
+                server.password());
         said = owner.inputReader(StandardCharsets.UTF_8);
     }
 

@@ -35,7 +35,8 @@ public final class MariaDbServer implements AutoCloseable {
     private final EmbeddedMariaDb server;
 
     private MariaDbServer(List<String> options) {
-        List<String> all = Stream.concat(STOCK_OPTIONS.stream(), options.stream()).toList();
+        List<String> all =
+                Stream.concat(STOCK_OPTIONS.stream(), options.stream()).toList();
         try {
             Path folder = Files.createTempDirectory("reprise-store");
             server = EmbeddedMariaDb.start(new MariaDbSettings(folder, true, 0, BUFFER_POOL_MB, all));

@@ -36,8 +36,7 @@ import java.util.stream.IntStream;
 /** One random run of {@link EngineModelTest}: the engine and its model, side by side, by one thread. */
 final class EngineModelRun implements AutoCloseable {
     private final Random random;
-    private TestVpn broker = TestVpn.start(
-            settings -> settings.withCacheBytes(100_000));
+    private TestVpn broker = TestVpn.start(settings -> settings.withCacheBytes(100_000));
     private final List<NaiveQueue> queues = new ArrayList<>();
     private final List<Consumer> consumers = new ArrayList<>();
     private final Map<BranchId, Work> branches = new LinkedHashMap<>();

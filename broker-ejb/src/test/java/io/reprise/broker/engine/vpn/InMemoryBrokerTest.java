@@ -18,14 +18,17 @@ class InMemoryBrokerTest {
             Broker broker = first.broker();
             broker.createVpn(VpnName.of("kept"), VpnSettings.DEFAULTS);
             broker.administration("kept")
-                    .createEndpoint(EndpointKind.QUEUE, "q", EndpointSettings.clientCreated(EndpointKind.QUEUE), List.of());
+                    .createEndpoint(
+                            EndpointKind.QUEUE, "q", EndpointSettings.clientCreated(EndpointKind.QUEUE), List.of());
             VpnView deleted = broker.createVpn(VpnName.of("deleted"), VpnSettings.DEFAULTS);
             broker.deleteVpn("deleted", deleted.version());
 
             try (InMemoryBroker second = first.restarted()) {
                 assertThat(second.broker().vpnNames()).containsExactly("default", "kept");
-                assertThat(second.broker().administration("kept").endpoint(EndpointKind.QUEUE, "q")).isPresent();
-                assertThat(second.administration().endpoint(EndpointKind.QUEUE, "q")).isEmpty();
+                assertThat(second.broker().administration("kept").endpoint(EndpointKind.QUEUE, "q"))
+                        .isPresent();
+                assertThat(second.administration().endpoint(EndpointKind.QUEUE, "q"))
+                        .isEmpty();
             }
         }
     }

@@ -43,7 +43,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Consumers with selectors: each gets what it wants, and what nobody wants is in nobody's way [spec 4.3, LOG.md L14]. */
 class SelectorDeliveryTest {
     /** A small cache: what is read twice is read from the store twice. */
-    private TestVpn broker = TestVpn.start(settings -> TestVpn.withTimedMarks(settings).withCacheBytes(1 << 20));
+    private TestVpn broker =
+            TestVpn.start(settings -> TestVpn.withTimedMarks(settings).withCacheBytes(1 << 20));
 
     @BeforeEach
     void create() {

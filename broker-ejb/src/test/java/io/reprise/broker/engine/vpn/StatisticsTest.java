@@ -74,7 +74,9 @@ class StatisticsTest {
             Awaitility.await().until(() -> read.isDone() || reader.getState() == Thread.State.BLOCKED);
         };
 
-        broker.vpn.commit(WorkUnit.acknowledging(delivery).publish(message("out", "reply"))).orThrow();
+        broker.vpn
+                .commit(WorkUnit.acknowledging(delivery).publish(message("out", "reply")))
+                .orThrow();
 
         EndpointStatistics seen = read.get(10, TimeUnit.SECONDS);
         assertThat(seen.spooledMsgCount()).isZero();

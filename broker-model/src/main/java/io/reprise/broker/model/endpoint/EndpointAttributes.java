@@ -25,8 +25,8 @@ public final class EndpointAttributes {
             AccessType.class,
             AccessType.EXCLUSIVE,
             "Whether one consumer is active while the others stand by, or all consumers share the messages."));
-    public static final EndpointAttribute<Permission> PERMISSION = declare(
-            choice("permission", Permission.class, Permission.NO_ACCESS, "Access level of clients other than the owner."));
+    public static final EndpointAttribute<Permission> PERMISSION = declare(choice(
+            "permission", Permission.class, Permission.NO_ACCESS, "Access level of clients other than the owner."));
     public static final EndpointAttribute<String> OWNER = declare(Declaration.of(
             "owner",
             new AttributeType.Text(ClientIdentity.LONGEST_USERNAME),
@@ -88,14 +88,9 @@ public final class EndpointAttributes {
     public static final EndpointAttribute<Long> DELIVERY_DELAY = declare(whole(
             "deliveryDelay", "s", 0, UNSIGNED_INT_MAX, 0, "How long a message waits before it is first delivered."));
     public static final EndpointAttribute<Long> MAX_TTL = declare(whole(
-            "maxTtl",
-            "s",
-            0,
-            UNSIGNED_INT_MAX,
-            0,
-            "Maximum time to live, measured from arrival; 0 means no limit."));
-    public static final EndpointAttribute<Boolean> RESPECT_TTL_ENABLED =
-            declare(flag("respectTtlEnabled", "Whether messages expire according to the sender's time to live and maxTtl."));
+            "maxTtl", "s", 0, UNSIGNED_INT_MAX, 0, "Maximum time to live, measured from arrival; 0 means no limit."));
+    public static final EndpointAttribute<Boolean> RESPECT_TTL_ENABLED = declare(
+            flag("respectTtlEnabled", "Whether messages expire according to the sender's time to live and maxTtl."));
     public static final EndpointAttribute<String> DEAD_MSG_QUEUE = declare(Declaration.of(
             "deadMsgQueue",
             new QueueNameOrNone(),
@@ -116,17 +111,22 @@ public final class EndpointAttributes {
                     words(RejectToSender.class, EndpointKind.TOPIC_ENDPOINT),
                     RejectToSender.NEVER)));
     public static final EndpointAttribute<Boolean> REJECT_LOW_PRIORITY_MSG_ENABLED = declare(flag(
-            "rejectLowPriorityMsgEnabled", "Whether messages with a priority below 4 are rejected once rejectLowPriorityMsgLimit is reached."));
-    public static final EndpointAttribute<Long> REJECT_LOW_PRIORITY_MSG_LIMIT =
-            declare(whole("rejectLowPriorityMsgLimit", "messages", 0, UNSIGNED_INT_MAX, 0, "Backlog size at which low-priority messages are rejected."));
+            "rejectLowPriorityMsgEnabled",
+            "Whether messages with a priority below 4 are rejected once rejectLowPriorityMsgLimit is reached."));
+    public static final EndpointAttribute<Long> REJECT_LOW_PRIORITY_MSG_LIMIT = declare(whole(
+            "rejectLowPriorityMsgLimit",
+            "messages",
+            0,
+            UNSIGNED_INT_MAX,
+            0,
+            "Backlog size at which low-priority messages are rejected."));
     public static final EndpointAttribute<Boolean> RESPECT_MSG_PRIORITY_ENABLED =
             declare(flag("respectMsgPriorityEnabled", "Whether messages of higher priority are delivered first."));
-    public static final EndpointAttribute<OverflowPolicy> OVERFLOW_POLICY = declare(
-            choice(
-                    "overflowPolicy",
-                    OverflowPolicy.class,
-                    OverflowPolicy.REJECT,
-                    "Whether a full endpoint rejects new messages or dead-letters its oldest."));
+    public static final EndpointAttribute<OverflowPolicy> OVERFLOW_POLICY = declare(choice(
+            "overflowPolicy",
+            OverflowPolicy.class,
+            OverflowPolicy.REJECT,
+            "Whether a full endpoint rejects new messages or dead-letters its oldest."));
     public static final EndpointAttribute<Long> PARTITION_COUNT = declare(whole(
                     "partitionCount",
                     "",

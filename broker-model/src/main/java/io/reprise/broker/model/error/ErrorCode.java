@@ -122,12 +122,7 @@ public enum ErrorCode {
             Retry.NO,
             "The message exceeds a matching endpoint's maxMsgSize or the storage limit."),
     QUEUE_QUOTA_EXCEEDED(
-            "queue-quota-exceeded",
-            NACK,
-            SempStatus.NOT_ALLOWED,
-            503,
-            Retry.YES,
-            "A matching endpoint is full."),
+            "queue-quota-exceeded", NACK, SempStatus.NOT_ALLOWED, 503, Retry.YES, "A matching endpoint is full."),
     VPN_QUOTA_EXCEEDED("vpn-quota-exceeded", NACK, SempStatus.NOT_ALLOWED, 503, Retry.YES, "The VPN's spool is full."),
     LOW_PRIORITY_REJECTED(
             "low-priority-rejected",
@@ -158,13 +153,7 @@ public enum ErrorCode {
             503,
             Retry.YES,
             "The message exceeds the replay log's quota, or no room became available within replayLogWait."),
-    NOT_STORED(
-            "not-stored",
-            NACK,
-            SempStatus.NOT_ALLOWED,
-            503,
-            Retry.YES,
-            "The database rejected the write."),
+    NOT_STORED("not-stored", NACK, SempStatus.NOT_ALLOWED, 503, Retry.YES, "The database rejected the write."),
     VPN_STARTING("vpn-starting", NACK, SempStatus.NOT_ALLOWED, 503, Retry.YES, "The VPN is still recovering."),
     VPN_DOWN(
             "vpn-down",
@@ -198,19 +187,9 @@ public enum ErrorCode {
             Retry.YES,
             "The endpoint has reached its consumer limit (maxBindCount)."),
     EGRESS_DISABLED(
-            "egress-disabled",
-            BIND,
-            SempStatus.NOT_ALLOWED,
-            409,
-            Retry.NO,
-            "The endpoint has egressEnabled=false."),
+            "egress-disabled", BIND, SempStatus.NOT_ALLOWED, 409, Retry.NO, "The endpoint has egressEnabled=false."),
     ENDPOINT_DELETED(
-            "endpoint-deleted",
-            BIND,
-            SempStatus.NOT_FOUND,
-            410,
-            Retry.NO,
-            "The consumer's endpoint was deleted."),
+            "endpoint-deleted", BIND, SempStatus.NOT_FOUND, 410, Retry.NO, "The consumer's endpoint was deleted."),
     CONSUMER_ENDED(
             "consumer-ended",
             BIND,
@@ -308,15 +287,15 @@ public enum ErrorCode {
             Retry.NO,
             "Only the endpoint's active consumer can start a replay."),
     REPLAY_NOT_RUNNING(
-            "replay-not-running", REPLAY, SempStatus.NOT_ALLOWED, 409, Retry.NO, "No replay is running on the endpoint."),
+            "replay-not-running",
+            REPLAY,
+            SempStatus.NOT_ALLOWED,
+            409,
+            Retry.NO,
+            "No replay is running on the endpoint."),
 
     STEPPED_DOWN(
-            "stepped-down",
-            STORE,
-            SempStatus.NOT_ALLOWED,
-            503,
-            Retry.YES,
-            "Another broker has taken over the VPN."),
+            "stepped-down", STORE, SempStatus.NOT_ALLOWED, 503, Retry.YES, "Another broker has taken over the VPN."),
     DATABASE_UNAVAILABLE(
             "database-unavailable", STORE, SempStatus.NOT_ALLOWED, 503, Retry.YES, "The database cannot be reached."),
     LIVE_OWNER_EXISTS(

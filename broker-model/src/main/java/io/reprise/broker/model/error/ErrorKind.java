@@ -3,12 +3,8 @@ package io.reprise.broker.model.error;
 /** Where an error is met; the chapter it has in {@code docs/errors.md}. */
 public enum ErrorKind {
     REQUEST("Requests", "The request was rejected and had no effect."),
-    NACK(
-            "Publishing: refused",
-            "The message was rejected. It was not stored on any endpoint or in the replay log."),
-    UNCERTAIN(
-            "Publishing: uncertain",
-            "The broker cannot tell whether the operation was stored."),
+    NACK("Publishing: refused", "The message was rejected. It was not stored on any endpoint or in the replay log."),
+    UNCERTAIN("Publishing: uncertain", "The broker cannot tell whether the operation was stored."),
     BIND("Consuming", "A consumer could not bind to its endpoint, or was unbound."),
     XA("Distributed transactions", "An XA operation failed."),
     REPLAY("Replay", "A request to start or cancel a replay was rejected. A running replay continues."),

@@ -9,12 +9,10 @@ public enum EventCode {
     REDELIVERY_LIMIT_LOWERED(
             "A message was dead-lettered because its delivery limit had been lowered below its count."),
     REPLAY_LOG_OVER_QUOTA("Messages were rejected because the replay log was full."),
-    REPLAY_LOG_TRIMMED(
-            "The replay log was trimmed, after at least a minute without trimming."),
+    REPLAY_LOG_TRIMMED("The replay log was trimmed, after at least a minute without trimming."),
     REPLAY_STARTED("A replay started, and the endpoint's backlog was set aside."),
     REPLAY_COMPLETED("All replayed messages were acknowledged or otherwise removed from the endpoint."),
-    REPLAY_FAILED(
-            "A replay failed or was cancelled, and the unacknowledged backlog was restored."),
+    REPLAY_FAILED("A replay failed or was cancelled, and the unacknowledged backlog was restored."),
     ACTIVATION_PAUSED("An activation paused, after failures or by an administrator."),
     ACTIVATION_RESUMED("A paused activation resumed.");
 

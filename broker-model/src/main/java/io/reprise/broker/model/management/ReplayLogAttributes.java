@@ -16,11 +16,7 @@ public final class ReplayLogAttributes {
             false,
             "Whether new messages are logged. Requires a quota, and does not affect delivery to endpoints.");
     public static final Attribute<Boolean> EGRESS_ENABLED = ALL.declare(
-            "egressEnabled",
-            new AttributeType.Flag(),
-            "",
-            false,
-            "Whether replays are allowed. Requires a quota.");
+            "egressEnabled", new AttributeType.Flag(), "", false, "Whether replays are allowed. Requires a quota.");
     public static final Attribute<Long> MAX_SPOOL_USAGE = ALL.declare(
             "maxSpoolUsage",
             new AttributeType.Whole(0, 6_000_000),

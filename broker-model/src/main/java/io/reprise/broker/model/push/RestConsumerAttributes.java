@@ -55,11 +55,7 @@ public final class RestConsumerAttributes {
             30L,
             "Request timeout, including the time to connect.");
     public static final Attribute<Long> RETRY_DELAY = ALL.declare(
-            "retryDelay",
-            new AttributeType.Whole(1, 300),
-            "s",
-            3L,
-            "Delay before retrying an unreachable target.");
+            "retryDelay", new AttributeType.Whole(1, 300), "s", 3L, "Delay before retrying an unreachable target.");
     public static final Attribute<AuthenticationScheme> AUTHENTICATION_SCHEME = ALL.declare(
             "authenticationScheme",
             new AttributeType.Choice<>(AuthenticationScheme.class, AuthenticationScheme::word),

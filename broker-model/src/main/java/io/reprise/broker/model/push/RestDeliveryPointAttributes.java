@@ -16,17 +16,9 @@ public final class RestDeliveryPointAttributes {
             false,
             "Whether the delivery point posts messages. Requests in progress finish when it is disabled.");
     public static final Attribute<String> SERVICE = ALL.declare(
-            "service",
-            new AttributeType.Text(50),
-            "",
-            "",
-            "Name of the target service, for information only.");
+            "service", new AttributeType.Text(50), "", "", "Name of the target service, for information only.");
     public static final Attribute<String> VENDOR = ALL.declare(
-            "vendor",
-            new AttributeType.Text(50),
-            "",
-            "",
-            "Vendor of the target service, for information only.");
+            "vendor", new AttributeType.Text(50), "", "", "Vendor of the target service, for information only.");
 
     static {
         ALL.declareForeign("clientProfileName", "default");

@@ -100,9 +100,7 @@ public final class SelectorParser {
         Operand left = comparison();
         while (tokens.at("=", "<>", "IS")) {
             left = left.toCondition(
-                    tokens.accept("IS")
-                            ? isNull(left.expression())
-                            : equation(left, tokens.next(), comparison()));
+                    tokens.accept("IS") ? isNull(left.expression()) : equation(left, tokens.next(), comparison()));
         }
         return left;
     }
@@ -256,7 +254,8 @@ public final class SelectorParser {
     }
 
     private static Operand arithmetic(Operand left, char operator, Operand right) {
-        return new Operand(left.start(), Type.NUMBER, Operators.arithmetic(operator, left.expression(), right.expression()));
+        return new Operand(
+                left.start(), Type.NUMBER, Operators.arithmetic(operator, left.expression(), right.expression()));
     }
 
     private Expression condition(Operand operand) {

@@ -83,7 +83,9 @@ final class Tokens {
     }
 
     IllegalArgumentException unexpected(String expected) {
-        return error(current, "expected " + expected + " but found " + (current.kind() == Kind.END ? "the end" : current.text()));
+        return error(
+                current,
+                "expected " + expected + " but found " + (current.kind() == Kind.END ? "the end" : current.text()));
     }
 
     IllegalArgumentException error(Token token, String reason) {
@@ -109,6 +111,7 @@ final class Tokens {
             }
         }
         char found = text.charAt(offset);
-        throw error(offset, found == '\'' ? "the string literal has no closing quote" : "unexpected character " + found);
+        throw error(
+                offset, found == '\'' ? "the string literal has no closing quote" : "unexpected character " + found);
     }
 }

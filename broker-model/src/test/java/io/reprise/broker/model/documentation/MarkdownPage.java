@@ -49,7 +49,9 @@ final class MarkdownPage {
     }
 
     private Path target(URI link) {
-        return link.getPath().isEmpty() ? file : file.resolveSibling(link.getPath()).normalize();
+        return link.getPath().isEmpty()
+                ? file
+                : file.resolveSibling(link.getPath()).normalize();
     }
 
     private final class Collector extends AbstractVisitor {
@@ -65,7 +67,8 @@ final class MarkdownPage {
         @Override
         public void visit(Heading heading) {
             String text = TextContentRenderer.builder().build().render(heading).strip();
-            String base = text.toLowerCase(Locale.ROOT).replaceAll("(?U)[^\\w -]", "").replace(' ', '-');
+            String base =
+                    text.toLowerCase(Locale.ROOT).replaceAll("(?U)[^\\w -]", "").replace(' ', '-');
             String anchor = base;
             for (int repeat = 1; !anchors.add(anchor); repeat++) {
                 anchor = base + "-" + repeat;

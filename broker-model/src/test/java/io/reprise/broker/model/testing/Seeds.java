@@ -22,8 +22,7 @@ public final class Seeds {
         try {
             return setting.equals("random") ? RANDOM_SEED : Long.parseLong(setting);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException(
-                    PROPERTY + " must be a number or 'random', but is '" + setting + "'", e);
+            throw new IllegalArgumentException(PROPERTY + " must be a number or 'random', but is '" + setting + "'", e);
         }
     }
 }

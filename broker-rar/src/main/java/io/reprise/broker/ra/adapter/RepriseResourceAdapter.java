@@ -43,7 +43,8 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
     private @Nullable Running running;
 
     /** What there is between start and stop. */
-    private record Running(ContainerWorks works, AdapterEnvironment environment, InboundDelivery inbound, ActivationWatch watch) {}
+    private record Running(
+            ContainerWorks works, AdapterEnvironment environment, InboundDelivery inbound, ActivationWatch watch) {}
 
     @Override
     public synchronized void start(BootstrapContext context) throws ResourceAdapterInternalException {
@@ -55,7 +56,8 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
             AdapterEnvironment environment =
                     new AdapterEnvironment(engine, works, transactions, new ShortTasks(works), InstantSource.system());
             InboundDelivery inbound = new InboundDelivery(environment, ServerNaming::lookup);
-            running = new Running(works, environment, inbound, new ActivationWatch(inbound, works, ArtemisServer::snapshot));
+            running = new Running(
+                    works, environment, inbound, new ActivationWatch(inbound, works, ArtemisServer::snapshot));
             engine.open();
         } catch (UnavailableException e) {
             throw new ResourceAdapterInternalException("the server gives no timer", e);

@@ -31,7 +31,8 @@ public final class ArtemisServer {
 
     /** Whether the server or a deployment declares this queue. The name has no prefix. */
     public static boolean hasQueue(String name) {
-        return everywhere("server=*,jms-queue").anyMatch(queue -> destinationName(queue, "jms-queue").equals(name));
+        return everywhere("server=*,jms-queue")
+                .anyMatch(queue -> destinationName(queue, "jms-queue").equals(name));
     }
 
     public static ArtemisSnapshot snapshot() {
@@ -63,17 +64,21 @@ public final class ArtemisServer {
     private static Map<String, Destination> destinations(String type, Set<String> bridged) {
         Map<String, Destination> found = new HashMap<>();
         String external = "external-" + type;
-        everywhere(external).forEach(resource ->
-                found.put(destinationName(resource, external), new Destination(true, 0, isAmong(resource, bridged))));
+        everywhere(external)
+                .forEach(resource -> found.put(
+                        destinationName(resource, external), new Destination(true, 0, isAmong(resource, bridged))));
         everywhere("server=*," + type).forEach(resource -> {
-            long messages = type.equals("jms-queue") && attribute(resource, "messageCount") instanceof Number count ? count.longValue() : 0;
+            long messages = type.equals("jms-queue") && attribute(resource, "messageCount") instanceof Number count
+                    ? count.longValue()
+                    : 0;
             found.put(destinationName(resource, type), new Destination(false, messages, isAmong(resource, bridged)));
         });
         return found;
     }
 
     private static boolean isAmong(ObjectName resource, Set<String> jndiNames) {
-        return !jndiNames.isEmpty() && entries(resource).map(ArtemisServer::relative).anyMatch(jndiNames::contains);
+        return !jndiNames.isEmpty()
+                && entries(resource).map(ArtemisServer::relative).anyMatch(jndiNames::contains);
     }
 
     private static Stream<String> entries(ObjectName resource) {
@@ -109,7 +114,8 @@ public final class ArtemisServer {
 
     /** Each pattern lists all keys; with an open-ended one WildFly would walk its whole model. */
     private static Stream<ObjectName> resources(String type, String... scopes) {
-        return Stream.of(scopes).flatMap(scope -> query("jboss.as:" + scope + "subsystem=messaging-activemq," + type + "=*"));
+        return Stream.of(scopes)
+                .flatMap(scope -> query("jboss.as:" + scope + "subsystem=messaging-activemq," + type + "=*"));
     }
 
     private static Stream<ObjectName> query(String pattern) {

@@ -85,7 +85,15 @@ final class ActivationParser {
         ActivationSettings.Flow flow = flow();
         int sessions = flow.live().isPresent() ? 1 : DEFAULT_SESSIONS;
         return new ActivationSettings(
-                identity(), destination(), subscription(), endpoint(), flow, delivery(sessions), pause(), setup(), given.remarks());
+                identity(),
+                destination(),
+                subscription(),
+                endpoint(),
+                flow,
+                delivery(sessions),
+                pause(),
+                setup(),
+                given.remarks());
     }
 
     private ActivationSettings.Identity identity() {

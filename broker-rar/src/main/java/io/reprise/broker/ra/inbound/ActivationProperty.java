@@ -21,7 +21,8 @@ public enum ActivationProperty {
             "",
             "JNDI name of a Queue or Topic. If nothing is bound there, the text after the last `/` is the"
                     + " destination's name."),
-    DESTINATION_LOOKUP("destinationLookup", "text", "", "The standard equivalent of `destination`. It takes precedence."),
+    DESTINATION_LOOKUP(
+            "destinationLookup", "text", "", "The standard equivalent of `destination`. It takes precedence."),
     DESTINATION_TYPE(
             "destinationType",
             "`jakarta.jms.Queue`, `jakarta.jms.Topic`, `javax.jms.Queue`, `javax.jms.Topic`, `Queue`, `Topic`",
@@ -68,8 +69,7 @@ public enum ActivationProperty {
             "-1",
             "Number of attempts to find a missing destination.",
             "reconnectAttempts"),
-    SETUP_INTERVAL(
-            "setupInterval", "milliseconds, or ISO 8601 as `PT5S`", "2000", "Interval between those attempts."),
+    SETUP_INTERVAL("setupInterval", "milliseconds, or ISO 8601 as `PT5S`", "2000", "Interval between those attempts."),
     USER(
             "user",
             "a user of the server's application security domain, with `password`",
@@ -137,14 +137,12 @@ public enum ActivationProperty {
             EndpointAttributes.MAX_REDELIVERY,
             "Maximum total deliveries of a message that fails in this bean; 0 means no limit."),
     REDELIVERY_DELAY_ENABLED(
-            EndpointAttributes.REDELIVERY_DELAY_ENABLED,
-            "Whether redelivery is delayed after a failure in this bean."),
+            EndpointAttributes.REDELIVERY_DELAY_ENABLED, "Whether redelivery is delayed after a failure in this bean."),
     REDELIVERY_DELAY_INITIAL_INTERVAL(
             EndpointAttributes.REDELIVERY_DELAY_INITIAL_INTERVAL, "Delay after the first failure."),
     REDELIVERY_DELAY_MAX_INTERVAL(EndpointAttributes.REDELIVERY_DELAY_MAX_INTERVAL, "Maximum redelivery delay."),
     REDELIVERY_DELAY_MULTIPLIER(
-            EndpointAttributes.REDELIVERY_DELAY_MULTIPLIER,
-            "Growth of the delay after each failure; 200 doubles it."),
+            EndpointAttributes.REDELIVERY_DELAY_MULTIPLIER, "Growth of the delay after each failure; 200 doubles it."),
     MAX_SEQUENTIAL_DELIVERY_FAILURES(
             "maxSequentialDeliveryFailures",
             "0–2147483647",
@@ -246,7 +244,13 @@ public enum ActivationProperty {
     }
 
     ActivationProperty(String key, Support support, String defaultText) {
-        this(key, support, defaultText, support == Support.LEGACY ? "Accepted for compatibility; has no effect." : "Not supported. Set it on the queue.");
+        this(
+                key,
+                support,
+                defaultText,
+                support == Support.LEGACY
+                        ? "Accepted for compatibility; has no effect."
+                        : "Not supported. Set it on the queue.");
     }
 
     ActivationProperty(String key, Support support, String defaultText, String text, String... aliases) {

@@ -50,7 +50,8 @@ public record ActivationSettings(
             warnings.add("subscriptionDurability and shareSubscriptions are ignored: the destination is a queue");
         }
         if (resolved.source() != ResolvedDestination.Source.ENDPOINT
-                && (endpoint.accessType().isPresent() || endpoint.deadMessageQueue().isPresent())) {
+                && (endpoint.accessType().isPresent()
+                        || endpoint.deadMessageQueue().isPresent())) {
             warnings.add("accessType and dLQJNDIName are ignored: the subscription is not durable");
         }
         return warnings;
@@ -92,7 +93,12 @@ public record ActivationSettings(
      * @param login who it is for the VPN's access rules
      * @param remoteProperty the property that points at a remote Artemis
      */
-    public record Identity(@Nullable String vpn, String clientId, String connectionFactoryLookup, Login login, Optional<ActivationProperty> remoteProperty) {}
+    public record Identity(
+            @Nullable String vpn,
+            String clientId,
+            String connectionFactoryLookup,
+            Login login,
+            Optional<ActivationProperty> remoteProperty) {}
 
     /**
      * What is consumed from.

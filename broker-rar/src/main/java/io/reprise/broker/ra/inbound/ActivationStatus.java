@@ -10,8 +10,9 @@ import java.time.InstantSource;
 final class ActivationStatus {
     private static final Logger LOG = System.getLogger(ActivationStatus.class.getName());
 
-    private static final String STANDBY_REASON = "Receives nothing: another consumer is active on the exclusive endpoint"
-            + " (set accessType=non-exclusive to share it), others have all partitions, or egress is disabled";
+    private static final String STANDBY_REASON =
+            "Receives nothing: another consumer is active on the exclusive endpoint"
+                    + " (set accessType=non-exclusive to share it), others have all partitions, or egress is disabled";
 
     private final String name;
     private final InstantSource clock;

@@ -37,7 +37,8 @@ final class ArtemisSettings {
             given.ignore(DESTINATION, "destinationLookup is set");
             given.replace(USE_JNDI, "false", "true");
         }
-        if (given.flag(SHARE_SUBSCRIPTIONS, false) && given.text(SUBSCRIPTION_NAME).isEmpty()) {
+        if (given.flag(SHARE_SUBSCRIPTIONS, false)
+                && given.text(SUBSCRIPTION_NAME).isEmpty()) {
             given.ignore(SHARE_SUBSCRIPTIONS, "subscriptionName is not set");
         }
         tolerateDeadLettering(given);
@@ -58,9 +59,13 @@ final class ArtemisSettings {
 
     /** Returns the property that points at a remote Artemis, if any. */
     static Optional<ActivationProperty> remoteProperty(GivenProperties given) {
-        if (given.text(CONNECTOR_CLASS_NAME).filter(name -> !name.contains("InVM")).isPresent()) {
+        if (given.text(CONNECTOR_CLASS_NAME)
+                .filter(name -> !name.contains("InVM"))
+                .isPresent()) {
             return Optional.of(CONNECTOR_CLASS_NAME);
         }
-        return given.text(CONNECTION_PARAMETERS).filter(text -> text.contains("host=")).map(text -> CONNECTION_PARAMETERS);
+        return given.text(CONNECTION_PARAMETERS)
+                .filter(text -> text.contains("host="))
+                .map(text -> CONNECTION_PARAMETERS);
     }
 }

@@ -109,8 +109,8 @@ public final class DestinationResolver {
             if (bound instanceof ConnectionFactory) {
                 return DEFAULT_HOME;
             }
-            throw new InvalidPropertyException(problem + "bound to a "
-                    + bound.getClass().getName() + ", allowed: a connection factory");
+            throw new InvalidPropertyException(
+                    problem + "bound to a " + bound.getClass().getName() + ", allowed: a connection factory");
         } catch (NamingException e) {
             if (STANDARD_FACTORIES.contains(connectionFactory)) {
                 return DEFAULT_HOME;

@@ -17,15 +17,18 @@ final class DestinationSplit {
     static String describe(
             ResolvedDestination destination, Optional<ActivationProperty> otherBroker, ArtemisSnapshot artemis) {
         boolean queue = destination.kind() == EndpointKind.QUEUE;
-        String name = ArtemisNames.withoutPrefix(queue ? destination.endpointName() : destination.topic().text());
+        String name = ArtemisNames.withoutPrefix(
+                queue ? destination.endpointName() : destination.topic().text());
         List<String> causes = new ArrayList<>();
-        otherBroker.ifPresent(property -> causes.add(
-                "Its " + property.key() + " points at another broker: remove the property, or " + KEEP_ON_ARTEMIS + "."));
+        otherBroker.ifPresent(property -> causes.add("Its " + property.key()
+                + " points at another broker: remove the property, or " + KEEP_ON_ARTEMIS + "."));
         ArtemisSnapshot.Destination twin = (queue ? artemis.queues() : artemis.topics()).get(name);
         if (twin != null && !twin.bridged()) {
             causes.addAll(routesTo(twin, artemis));
         }
-        return causes.isEmpty() ? "" : "The bean consumes " + destination + " from Reprise. " + String.join(" ", causes);
+        return causes.isEmpty()
+                ? ""
+                : "The bean consumes " + destination + " from Reprise. " + String.join(" ", causes);
     }
 
     private static List<String> routesTo(ArtemisSnapshot.Destination twin, ArtemisSnapshot artemis) {

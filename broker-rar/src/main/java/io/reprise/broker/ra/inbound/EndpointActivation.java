@@ -108,7 +108,12 @@ public final class EndpointActivation implements Activation {
             told.pendingSubscriptions().remove(this);
             told.activations().leave(listedAs);
             clearAlarms();
-            told.alarms().clear(AlarmCode.DESTINATION_SPLIT, vpn(), name, environment.clock().instant());
+            told.alarms()
+                    .clear(
+                            AlarmCode.DESTINATION_SPLIT,
+                            vpn(),
+                            name,
+                            environment.clock().instant());
             told.health().deactivated(name);
         }
         LOG.log(Level.INFO, "{0} is deactivated", name);

@@ -65,7 +65,11 @@ final class EndpointBinding {
         MessageVpn vpn =
                 broker.vpn(destination.vpnName(), settings.identity().login().identity(broker));
         Flow flow = switch (destination.source()) {
-            case ENDPOINT -> new EndpointSetup(vpn, destination, settings).bind(clientName, settings.endpoint().deadMessageQueue().map(name -> deadMessageQueue(vpn, name)));
+            case ENDPOINT ->
+                new EndpointSetup(vpn, destination, settings)
+                        .bind(
+                                clientName,
+                                settings.endpoint().deadMessageQueue().map(name -> deadMessageQueue(vpn, name)));
             case TEMPORARY, SHARED_TEMPORARY -> temporary(vpn);
             case LIVE -> live(vpn);
         };
@@ -85,14 +89,23 @@ final class EndpointBinding {
         if (mine == null) {
             mine = vpn.createTemporary(
                     destination.source() == Source.TEMPORARY
-                            ? new TemporaryRequest.Subscription(destination.topic(), wanted.selector(), destination.declared())
+                            ? new TemporaryRequest.Subscription(
+                                    destination.topic(), wanted.selector(), destination.declared())
                             : new TemporaryRequest.SharedSubscription(
-                                    destination.endpointName(), destination.topic(), wanted.selector(), destination.declared()));
+                                    destination.endpointName(),
+                                    destination.topic(),
+                                    wanted.selector(),
+                                    destination.declared()));
             held = mine;
         }
         try {
-            return vpn.bind(
-                    new BindRequest(mine.kind(), mine.name(), clientName, "", wanted.prefetch(), settings.redelivery(destination.declared())));
+            return vpn.bind(new BindRequest(
+                    mine.kind(),
+                    mine.name(),
+                    clientName,
+                    "",
+                    wanted.prefetch(),
+                    settings.redelivery(destination.declared())));
         } catch (BrokerException e) {
             if (e.code() == ErrorCode.NOT_FOUND) {
                 release(); // the VPN was opened anew while this was paused: the next attempt makes another
@@ -153,7 +166,8 @@ final class EndpointBinding {
                     || queue.name().equals(ArtemisNames.DEAD_LETTER_QUEUE);
             return new DeclaredQueues(vpn).provide(queue.name(), declared);
         } catch (InvalidPropertyException e) {
-            throw new BrokerException(ErrorCode.INVALID_PARAMETER, "dLQJNDIName = '" + jndiName + "' is not a queue", e);
+            throw new BrokerException(
+                    ErrorCode.INVALID_PARAMETER, "dLQJNDIName = '" + jndiName + "' is not a queue", e);
         }
     }
 }

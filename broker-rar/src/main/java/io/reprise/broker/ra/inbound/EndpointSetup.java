@@ -43,7 +43,8 @@ final class EndpointSetup {
         String name = queue ? provideQueue() : provideSubscription();
         Optional<EndpointView> endpoint = find(name);
         endpoint.ifPresent(view -> configure(view, clientName, deadMessageQueue));
-        boolean limited = endpoint.filter(view -> view.settings().maxRedelivery() > 0).isPresent();
+        boolean limited =
+                endpoint.filter(view -> view.settings().maxRedelivery() > 0).isPresent();
         ActivationSettings.Flow wanted = settings.flow();
         // A durable subscription applies its selector when a message is published.
         String selector = queue ? wanted.selector() : "";

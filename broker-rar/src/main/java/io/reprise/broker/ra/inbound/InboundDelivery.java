@@ -136,10 +136,7 @@ public final class InboundDelivery {
     }
 
     private EndpointActivation activation(
-            String name,
-            MessageEndpointFactory factory,
-            ActivationSettings settings,
-            EndpointBinding endpoint)
+            String name, MessageEndpointFactory factory, ActivationSettings settings, EndpointBinding endpoint)
             throws ResourceException {
         try {
             BeanSessions bean = new BeanSessions(factory, settings, environment);

@@ -60,7 +60,12 @@ final class InvalidActivation implements Activation {
         if (commons != null) {
             commons.activations().leave(listedAs);
             commons.health().deactivated(name);
-            commons.alarms().clear(AlarmCode.ACTIVATION_INVALID, Broker.DEFAULT_VPN, name, environment.clock().instant());
+            commons.alarms()
+                    .clear(
+                            AlarmCode.ACTIVATION_INVALID,
+                            Broker.DEFAULT_VPN,
+                            name,
+                            environment.clock().instant());
             commons = null;
         }
     }
@@ -68,7 +73,17 @@ final class InvalidActivation implements Activation {
     @Override
     public ActivationView view(String listed) {
         return new ActivationView(
-                listed, Broker.DEFAULT_VPN, EndpointKind.QUEUE, "", 0, 0, ActivationState.GIVEN_UP, problem, since, 0, 0);
+                listed,
+                Broker.DEFAULT_VPN,
+                EndpointKind.QUEUE,
+                "",
+                0,
+                0,
+                ActivationState.GIVEN_UP,
+                problem,
+                since,
+                0,
+                0);
     }
 
     @Override

@@ -55,7 +55,9 @@ public record ResolvedDestination(
     }
 
     boolean isSameAs(ResolvedDestination other) {
-        return kind == other.kind && endpointName.equals(other.endpointName) && subscriptions.equals(other.subscriptions);
+        return kind == other.kind
+                && endpointName.equals(other.endpointName)
+                && subscriptions.equals(other.subscriptions);
     }
 
     /** What administrators see of it. */

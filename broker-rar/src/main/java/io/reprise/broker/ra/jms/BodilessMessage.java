@@ -19,7 +19,9 @@ final class BodilessMessage extends JmsMessage {
 
     /** Returns the message itself if it has a body. */
     static JmsMessage wrap(JmsMessage message) {
-        return message instanceof StreamMessage || message.getFacade().hasBody() ? message : new BodilessMessage(message);
+        return message instanceof StreamMessage || message.getFacade().hasBody()
+                ? message
+                : new BodilessMessage(message);
     }
 
     @Override

@@ -89,7 +89,8 @@ public final class DeclaredQueues {
 
     private void create(String name) {
         Idempotent.create(() -> {
-            endpoints.createEndpoint(EndpointKind.QUEUE, name, EndpointSettings.standard(EndpointKind.QUEUE), List.of());
+            endpoints.createEndpoint(
+                    EndpointKind.QUEUE, name, EndpointSettings.standard(EndpointKind.QUEUE), List.of());
             LOG.log(Level.INFO, "Created the declared queue ''{0}'' in VPN ''{1}''", name, vpn.name());
         });
     }

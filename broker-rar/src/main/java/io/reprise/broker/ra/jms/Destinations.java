@@ -44,7 +44,9 @@ public final class Destinations {
         if (destination instanceof RepriseQueue queue) {
             return queue.isDeclared();
         }
-        return destination instanceof RepriseTopic topic ? topic.isDeclared() : !(destination instanceof JmsDestination);
+        return destination instanceof RepriseTopic topic
+                ? topic.isDeclared()
+                : !(destination instanceof JmsDestination);
     }
 
     /**

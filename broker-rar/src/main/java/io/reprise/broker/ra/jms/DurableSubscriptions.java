@@ -96,7 +96,8 @@ public final class DurableSubscriptions {
 
     private void adapt(EndpointView view, Request request) {
         if (view.subscriptions().isEmpty()) {
-            Idempotent.create(() -> endpoints.addSubscription(EndpointKind.TOPIC_ENDPOINT, view.name(), request.topic()));
+            Idempotent.create(
+                    () -> endpoints.addSubscription(EndpointKind.TOPIC_ENDPOINT, view.name(), request.topic()));
             adapt(findOrCreate(request), request);
         } else if (!view.subscriptions().equals(List.of(request.topic()))) {
             recreate(view, request);
@@ -123,7 +124,10 @@ public final class DurableSubscriptions {
     /** Changing {@code reprise.mode} adds or removes Artemis's topic prefix although the application has not changed. */
     private void refuseLossByModeChange(EndpointView view, TopicFilter topic) {
         if (withoutPrefix(view.subscriptions().get(0)).equals(withoutPrefix(topic))
-                && endpoints.endpointStatistics(EndpointKind.TOPIC_ENDPOINT, view.name()).spooledMsgCount() > 0) {
+                && endpoints
+                                .endpointStatistics(EndpointKind.TOPIC_ENDPOINT, view.name())
+                                .spooledMsgCount()
+                        > 0) {
             throw new BrokerException(
                     ErrorCode.NOT_ALLOWED,
                     "Subscription '" + view.name() + "' still has messages of topic " + view.subscriptions()

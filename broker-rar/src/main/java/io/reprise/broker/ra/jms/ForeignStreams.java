@@ -23,7 +23,9 @@ final class ForeignStreams {
             return message;
         }
         return (Message) Proxy.newProxyInstance(
-                StreamMessage.class.getClassLoader(), new Class<?>[] {StreamMessage.class}, (proxy, method, arguments) -> {
+                StreamMessage.class.getClassLoader(),
+                new Class<?>[] {StreamMessage.class},
+                (proxy, method, arguments) -> {
                     try {
                         Object result = method.invoke(message, arguments);
                         return (result == null && method.getName().equals("readObject")) ? NULL_MARKER : result;

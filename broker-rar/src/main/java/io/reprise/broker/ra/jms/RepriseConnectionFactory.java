@@ -85,7 +85,8 @@ public final class RepriseConnectionFactory implements XAQueueConnectionFactory,
     }
 
     @Override
-    public QueueConnection createQueueConnection(@Nullable String userName, @Nullable String password) throws JMSException {
+    public QueueConnection createQueueConnection(@Nullable String userName, @Nullable String password)
+            throws JMSException {
         return open(userName, password);
     }
 
@@ -95,7 +96,8 @@ public final class RepriseConnectionFactory implements XAQueueConnectionFactory,
     }
 
     @Override
-    public TopicConnection createTopicConnection(@Nullable String userName, @Nullable String password) throws JMSException {
+    public TopicConnection createTopicConnection(@Nullable String userName, @Nullable String password)
+            throws JMSException {
         return open(userName, password);
     }
 
@@ -115,7 +117,8 @@ public final class RepriseConnectionFactory implements XAQueueConnectionFactory,
     }
 
     @Override
-    public XAQueueConnection createXAQueueConnection(@Nullable String userName, @Nullable String password) throws JMSException {
+    public XAQueueConnection createXAQueueConnection(@Nullable String userName, @Nullable String password)
+            throws JMSException {
         return openXa(userName, password);
     }
 
@@ -125,7 +128,8 @@ public final class RepriseConnectionFactory implements XAQueueConnectionFactory,
     }
 
     @Override
-    public XATopicConnection createXATopicConnection(@Nullable String userName, @Nullable String password) throws JMSException {
+    public XATopicConnection createXATopicConnection(@Nullable String userName, @Nullable String password)
+            throws JMSException {
         return openXa(userName, password);
     }
 
@@ -148,13 +152,16 @@ public final class RepriseConnectionFactory implements XAQueueConnectionFactory,
     }
 
     private <C extends RepriseConnection> C open(
-            @Nullable String userName, @Nullable String password, Function<Broker, RepriseConnection.Constructor<C>> kind)
+            @Nullable String userName,
+            @Nullable String password,
+            Function<Broker, RepriseConnection.Constructor<C>> kind)
             throws JMSException {
         try {
             Broker current = broker.get();
             ClientIdentity client =
                     new Login(userName == null ? "" : userName, password == null ? "" : password).identity(current);
-            C connection = RepriseConnection.open(current.vpn(vpnName, client), settings, executor, kind.apply(current));
+            C connection =
+                    RepriseConnection.open(current.vpn(vpnName, client), settings, executor, kind.apply(current));
             register(connection, current);
             return connection;
         } catch (BrokerException e) {

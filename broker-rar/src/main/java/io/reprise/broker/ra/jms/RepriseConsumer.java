@@ -24,7 +24,13 @@ class RepriseConsumer extends JmsMessageConsumer implements QueueReceiver, Topic
             @Nullable String selector,
             boolean noLocal)
             throws JMSException {
-        super(session.nextConsumerId(), session, destination, subscriptionName, selector == null || selector.isBlank() ? null : selector, noLocal);
+        super(
+                session.nextConsumerId(),
+                session,
+                destination,
+                subscriptionName,
+                selector == null || selector.isBlank() ? null : selector,
+                noLocal);
         this.receiver = session.gate().receiver(this::requireUsable, closed::get);
     }
 

@@ -136,7 +136,8 @@ class RepriseSession extends SendingSession {
     }
 
     @Override
-    public RepriseConsumer createConsumer(Destination destination, @Nullable String selector, boolean noLocal) throws JMSException {
+    public RepriseConsumer createConsumer(Destination destination, @Nullable String selector, boolean noLocal)
+            throws JMSException {
         domain.require(destination);
         return new RepriseConsumer(this, consumable(destination), null, selector, noLocal);
     }
@@ -153,23 +154,27 @@ class RepriseSession extends SendingSession {
     }
 
     @Override
-    public TopicSubscriber createSubscriber(Topic topic, @Nullable String selector, boolean noLocal) throws JMSException {
+    public TopicSubscriber createSubscriber(Topic topic, @Nullable String selector, boolean noLocal)
+            throws JMSException {
         domain.requireTopics();
         return createConsumer(topic, selector, noLocal);
     }
 
     @Override
-    public MessageConsumer createSharedConsumer(Topic topic, String name, @Nullable String selector) throws JMSException {
+    public MessageConsumer createSharedConsumer(Topic topic, String name, @Nullable String selector)
+            throws JMSException {
         return new RepriseConsumer.Shared(this, subscribable(topic, name), name, selector);
     }
 
     @Override
-    public MessageConsumer createSharedDurableConsumer(Topic topic, String name, @Nullable String selector) throws JMSException {
+    public MessageConsumer createSharedDurableConsumer(Topic topic, String name, @Nullable String selector)
+            throws JMSException {
         return new RepriseConsumer.SharedDurable(this, subscribable(topic, name), name, selector);
     }
 
     @Override
-    public TopicSubscriber createDurableSubscriber(Topic topic, String name, @Nullable String selector, boolean noLocal) throws JMSException {
+    public TopicSubscriber createDurableSubscriber(Topic topic, String name, @Nullable String selector, boolean noLocal)
+            throws JMSException {
         JmsDestination destination = subscribable(topic, name);
         checkClientIDWasSetExplicitly();
         return new RepriseConsumer.Durable(this, destination, name, selector, noLocal);

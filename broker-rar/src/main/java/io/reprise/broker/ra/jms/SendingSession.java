@@ -45,8 +45,20 @@ abstract class SendingSession extends JmsSession {
             topic.requireExisting();
         }
         boolean omitId = disableId && !(target.isTopic() && provider.needsMessageIds());
-        asyncSends.send(message, listener, tracked -> super.send(
-                producer, target, ForeignStreams.markingNulls(message), deliveryMode, priority, ttlMillis, omitId, disableTimestamp, delayMillis, tracked));
+        asyncSends.send(
+                message,
+                listener,
+                tracked -> super.send(
+                        producer,
+                        target,
+                        ForeignStreams.markingNulls(message),
+                        deliveryMode,
+                        priority,
+                        ttlMillis,
+                        omitId,
+                        disableTimestamp,
+                        delayMillis,
+                        tracked));
     }
 
     /** The responder receives only the name of the reply queue, and may answer before the requester consumes from it. */

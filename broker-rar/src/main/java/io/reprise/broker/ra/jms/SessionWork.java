@@ -283,7 +283,8 @@ final class SessionWork {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "A transacted session was closed without commit() or rollback(). Discarded " + discarded.size()
-                            + " sent message(s), the first to " + discarded.get(0).topic());
+                            + " sent message(s), the first to "
+                            + discarded.get(0).topic());
         }
         rollback();
     }
@@ -308,7 +309,8 @@ final class SessionWork {
     void close() {
         rollbackAtClose();
         recover();
-        for (Map.Entry<PendingOutcome, ClientDelivery> pending : allAcknowledging().entrySet()) {
+        for (Map.Entry<PendingOutcome, ClientDelivery> pending :
+                allAcknowledging().entrySet()) {
             if (!(pending.getKey().await() instanceof CommitOutcome.Stored)) {
                 return;
             }

@@ -22,7 +22,10 @@ final class ConnectionSource {
     private volatile boolean waitIsOver;
 
     ConnectionSource(
-            RepriseManagedConnectionFactory factory, ConnectionManager manager, ConnectionMode mode, StartupWait startup) {
+            RepriseManagedConnectionFactory factory,
+            ConnectionManager manager,
+            ConnectionMode mode,
+            StartupWait startup) {
         this.factory = factory;
         this.manager = manager;
         this.mode = mode;
@@ -36,7 +39,10 @@ final class ConnectionSource {
 
     /** Opens a connection or context in whichever of the two ways the factory's mode selects. */
     <T> T open(
-            @Nullable String user, @Nullable String password, Unmanaged<T> unmanaged, Function<ConnectionHandle, T> pooled)
+            @Nullable String user,
+            @Nullable String password,
+            Unmanaged<T> unmanaged,
+            Function<ConnectionHandle, T> pooled)
             throws JMSException {
         Login given = user == null || user.isEmpty() ? Login.NONE : new Login(user, password == null ? "" : password);
         if (!given.equals(Login.NONE)) {
@@ -48,7 +54,10 @@ final class ConnectionSource {
         awaitStart(given);
         Login login = given.equals(Login.NONE) ? factory.configuredLogin() : given;
         RepriseConnectionFactory plain = new RepriseConnectionFactory(
-                this::broker, factory.getVpn(), factory.settings(), environment().shortTasks());
+                this::broker,
+                factory.getVpn(),
+                factory.settings(),
+                environment().shortTasks());
         return unmanaged.open(plain, login.username(), login.password());
     }
 

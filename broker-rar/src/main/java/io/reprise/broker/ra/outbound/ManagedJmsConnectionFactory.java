@@ -80,7 +80,8 @@ public final class ManagedJmsConnectionFactory
     }
 
     @Override
-    public XAQueueConnection createXAQueueConnection(@Nullable String user, @Nullable String password) throws JMSException {
+    public XAQueueConnection createXAQueueConnection(@Nullable String user, @Nullable String password)
+            throws JMSException {
         return source.open(user, password, RepriseConnectionFactory::createXAQueueConnection, handle -> handle);
     }
 
@@ -90,7 +91,8 @@ public final class ManagedJmsConnectionFactory
     }
 
     @Override
-    public XATopicConnection createXATopicConnection(@Nullable String user, @Nullable String password) throws JMSException {
+    public XATopicConnection createXATopicConnection(@Nullable String user, @Nullable String password)
+            throws JMSException {
         return source.open(user, password, RepriseConnectionFactory::createXATopicConnection, handle -> handle);
     }
 

@@ -41,7 +41,9 @@ final class StartupWait {
                 startClock();
                 if (hasExpired()) {
                     throw new BrokerException(
-                            e.code(), "The broker did not start within startupTimeout " + timeout + ": " + e.getMessage(), e);
+                            e.code(),
+                            "The broker did not start within startupTimeout " + timeout + ": " + e.getMessage(),
+                            e);
                 }
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }

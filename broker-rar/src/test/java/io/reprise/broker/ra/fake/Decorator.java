@@ -25,17 +25,18 @@ abstract class Decorator<T> {
                 overrides.put(overriddenBy(method), method);
             }
         }
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-            if (method.getName().equals("equals")) {
-                return proxy == arguments[0];
-            }
-            Method override = overrides.get(method);
-            try {
-                return override == null ? method.invoke(target, arguments) : override.invoke(this, arguments);
-            } catch (InvocationTargetException e) {
-                throw Objects.requireNonNull(e.getCause());
-            }
-        }));
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("equals")) {
+                        return proxy == arguments[0];
+                    }
+                    Method override = overrides.get(method);
+                    try {
+                        return override == null ? method.invoke(target, arguments) : override.invoke(this, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw Objects.requireNonNull(e.getCause());
+                    }
+                }));
     }
 
     private Method overriddenBy(Method override) {

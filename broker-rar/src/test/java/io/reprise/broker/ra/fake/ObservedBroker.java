@@ -47,7 +47,10 @@ public final class ObservedBroker implements AfterEachCallback {
     }
 
     public HealthCheck health(String name) {
-        return spi.health().stream().filter(check -> check.name().equals(name)).findFirst().orElseThrow();
+        return spi.health().stream()
+                .filter(check -> check.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Returns the drain time of each call to {@link Broker#close}. */

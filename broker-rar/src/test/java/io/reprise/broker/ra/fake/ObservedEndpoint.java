@@ -69,7 +69,9 @@ public final class ObservedEndpoint {
         for (StoredMessage stored = browse.next(); stored != null; stored = browse.next()) {
             texts.put(stored.msgId(), new String(stored.message().body(), StandardCharsets.UTF_8));
         }
-        return waiting.stream().map(message -> texts.get(message.msgId()) + ":" + message.deliveryCount()).toList();
+        return waiting.stream()
+                .map(message -> texts.get(message.msgId()) + ":" + message.deliveryCount())
+                .toList();
     }
 
     /** Runs an action after the engine has answered a non-blocking receive and before the caller gets the answer. */

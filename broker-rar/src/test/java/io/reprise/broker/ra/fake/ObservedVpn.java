@@ -98,14 +98,17 @@ public final class ObservedVpn {
     /** Returns the queue, creating an exclusive one if it is missing. */
     public ObservedEndpoint createQueue(String queue) {
         if (queue(queue) == null) {
-            administration.createEndpoint(EndpointKind.QUEUE, queue, EndpointSettings.clientCreated(EndpointKind.QUEUE), List.of());
+            administration.createEndpoint(
+                    EndpointKind.QUEUE, queue, EndpointSettings.clientCreated(EndpointKind.QUEUE), List.of());
         }
         return observed(EndpointKind.QUEUE, queue);
     }
 
     public void createReplayLog() {
         administration.createReplayLog(
-                "log", ReplayLogSettings.DEFAULTS.with(Map.of("ingressEnabled", true, "egressEnabled", true, "maxSpoolUsage", 10)));
+                "log",
+                ReplayLogSettings.DEFAULTS.with(
+                        Map.of("ingressEnabled", true, "egressEnabled", true, "maxSpoolUsage", 10)));
     }
 
     public @Nullable ObservedEndpoint queue(String queue) {
@@ -152,7 +155,10 @@ public final class ObservedVpn {
     }
 
     public List<Long> acknowledged() {
-        return committed().stream().flatMap(unit -> unit.acknowledgements().stream()).map(Delivery::msgId).toList();
+        return committed().stream()
+                .flatMap(unit -> unit.acknowledgements().stream())
+                .map(Delivery::msgId)
+                .toList();
     }
 
     private @Nullable ObservedEndpoint find(EndpointKind kind, String endpoint) {
@@ -160,7 +166,8 @@ public final class ObservedVpn {
     }
 
     private ObservedEndpoint observed(EndpointKind kind, String endpoint) {
-        return endpoints.computeIfAbsent(kind + ":" + endpoint, unused -> new ObservedEndpoint(engine, name, kind, endpoint));
+        return endpoints.computeIfAbsent(
+                kind + ":" + endpoint, unused -> new ObservedEndpoint(engine, name, kind, endpoint));
     }
 
     private synchronized CommitOutcome call(String method, @Nullable WorkUnit commits, Supplier<CommitOutcome> real) {
@@ -180,7 +187,9 @@ public final class ObservedVpn {
     }
 
     private static String key(Xid xid) {
-        return xid.getFormatId() + Arrays.toString(xid.getGlobalTransactionId()) + Arrays.toString(xid.getBranchQualifier());
+        return xid.getFormatId()
+                + Arrays.toString(xid.getGlobalTransactionId())
+                + Arrays.toString(xid.getBranchQualifier());
     }
 
     final class RecordingVpn extends Decorator<MessageVpn> {

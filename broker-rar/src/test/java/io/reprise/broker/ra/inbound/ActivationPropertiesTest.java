@@ -52,7 +52,8 @@ class ActivationPropertiesTest {
 
     @Test
     void allProblemsAreToldTogetherWithPropertyValueAndWhatIsAllowed() {
-        assertThatThrownBy(() -> parse(Map.of("maxSession", "10001", "acknowledgeMode", "Client", "autoCreate", "maybe")))
+        assertThatThrownBy(
+                        () -> parse(Map.of("maxSession", "10001", "acknowledgeMode", "Client", "autoCreate", "maybe")))
                 .hasMessageContaining("maxSession = '10001': allowed: 1–10000")
                 .hasMessageContaining("acknowledgeMode = 'Client': allowed: `Auto-acknowledge`")
                 .hasMessageContaining("autoCreate = 'maybe'");

@@ -80,7 +80,9 @@ class ActivationTopicTest {
     }
 
     private void publish(String text) {
-        vpn.spi().commit(WorkUnit.publishing(Message.to(TopicName.of("s")).text(text).build()));
+        vpn.spi()
+                .commit(WorkUnit.publishing(
+                        Message.to(TopicName.of("s")).text(text).build()));
         works.runAll();
     }
 

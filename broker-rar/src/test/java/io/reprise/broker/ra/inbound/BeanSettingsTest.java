@@ -54,7 +54,8 @@ class BeanSettingsTest {
     private final EngineAccess engine = new EngineAccess(works, () -> broker::spi);
     private final Map<String, Object> jndi = new HashMap<>();
     private final InboundDelivery inbound = new InboundDelivery(
-            new AdapterEnvironment(engine, works, TestTransactions.server(), new ShortTasks(works), InstantSource.system()),
+            new AdapterEnvironment(
+                    engine, works, TestTransactions.server(), new ShortTasks(works), InstantSource.system()),
             this::lookup);
     private final TestContainer bean = new TestContainer(TestTransactions.manager(), message -> {});
 
@@ -77,15 +78,26 @@ class BeanSettingsTest {
         "dLQPassword=secret, ***"
     })
     void runsWithAWarningWhereArtemisRuns(String properties, String warning) throws Exception {
-        ActivationSettings settings = deploy("destinationLookup=java:/orders " + properties).settings();
+        ActivationSettings settings =
+                deploy("destinationLookup=java:/orders " + properties).settings();
 
         assertThat(states()).containsExactly(ActivationState.RUNNING);
         assertThat(requireNonNull(vpn.queue("orders")).openFlows()).isEqualTo(1);
-        assertThat(settings.warnings(new DestinationResolver(this::lookup).resolve(settings))).singleElement().asString().contains(warning);
+        assertThat(settings.warnings(new DestinationResolver(this::lookup).resolve(settings)))
+                .singleElement()
+                .asString()
+                .contains(warning);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"maxSession=many", "messageSelector=(", "destinationType=Topic", "accessType=any", "dLQMaxResent=x"})
+    @ValueSource(
+            strings = {
+                "maxSession=many",
+                "messageSelector=(",
+                "destinationType=Topic",
+                "accessType=any",
+                "dLQMaxResent=x"
+            })
     void reportsInvalidSettingsWithoutFailingTheDeployment(String property) throws Exception {
         RepriseActivationSpec spec = deploy("destination=java:/orders " + property);
 
@@ -117,13 +129,20 @@ class BeanSettingsTest {
         "dLQMaxResent=1 dLQJNDIName=queue/DLQ, 3, 2, #DEAD_MSG_QUEUE",
         "dLQJNDIName=java:/orders, 0, 10, orders"
     })
-    void appliesTheDeadLetterProperties(String properties, int endpointLimit, int limit, String target) throws Exception {
+    void appliesTheDeadLetterProperties(String properties, int endpointLimit, int limit, String target)
+            throws Exception {
         vpn.createQueue("q").set("maxRedelivery", endpointLimit);
 
         deploy("destination=q " + properties);
 
         EndpointSettings settings = requireNonNull(vpn.queue("q")).view().settings();
-        assertThat(requireNonNull(vpn.queue("q")).binds().get(0).redelivery().over(settings).maxDeliveries()).isEqualTo(limit);
+        assertThat(requireNonNull(vpn.queue("q"))
+                        .binds()
+                        .get(0)
+                        .redelivery()
+                        .over(settings)
+                        .maxDeliveries())
+                .isEqualTo(limit);
         assertThat(settings.deadMsgQueue()).contains(EndpointName.of(target));
     }
 
@@ -134,14 +153,16 @@ class BeanSettingsTest {
         "destination=news messageSelector=k=1, news, 0, RUNNING",
         "destination=java:/topic/NotBoundYet, news, 0, WAITING"
     })
-    void recreatesADurableSubscriptionOnlyIfItChanged(String properties, String topic, int delivered, ActivationState state) throws Exception {
+    void recreatesADurableSubscriptionOnlyIfItChanged(
+            String properties, String topic, int delivered, ActivationState state) throws Exception {
         inbound.deactivate(bean, deploy("destination=news" + DURABLE));
         publish("news");
 
         deploy(properties + DURABLE);
 
         assertThat(states()).containsExactly(state);
-        assertThat(requireNonNull(vpn.topicEndpoint("s")).view().subscriptions()).containsExactly(TopicFilter.of(topic));
+        assertThat(requireNonNull(vpn.topicEndpoint("s")).view().subscriptions())
+                .containsExactly(TopicFilter.of(topic));
         assertThat(bean.calls()).filteredOn("onMessage"::equals).hasSize(delivered);
     }
 
@@ -225,7 +246,9 @@ class BeanSettingsTest {
     }
 
     private List<ActivationState> states() {
-        return broker.shared(Activations.class, Activations::new).list().stream().map(ActivationView::state).toList();
+        return broker.shared(Activations.class, Activations::new).list().stream()
+                .map(ActivationView::state)
+                .toList();
     }
 
     private String details(AlarmCode code) {

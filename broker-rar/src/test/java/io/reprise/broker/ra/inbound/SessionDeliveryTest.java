@@ -42,6 +42,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** One session between a queue in memory and a container with the real transaction manager; the numbers are those of WILDFLY.md. */
 class SessionDeliveryTest {
     private final TransactionManager manager = TestTransactions.manager();
+
     @RegisterExtension
     private final ObservedBroker broker = new ObservedBroker();
 

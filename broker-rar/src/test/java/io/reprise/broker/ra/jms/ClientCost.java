@@ -23,7 +23,8 @@ public final class ClientCost {
     public static void main(String[] arguments) throws JMSException {
         InMemoryBroker engine = InMemoryBroker.start();
         engine.administration()
-                .createEndpoint(EndpointKind.QUEUE, "orders", EndpointSettings.clientCreated(EndpointKind.QUEUE), List.of());
+                .createEndpoint(
+                        EndpointKind.QUEUE, "orders", EndpointSettings.clientCreated(EndpointKind.QUEUE), List.of());
         RepriseQueue orders = new RepriseQueue("orders");
         RepriseConnectionFactory factory = new RepriseConnectionFactory(
                 engine::broker, "default", ConnectionSettings.DEFAULTS, Executors.newCachedThreadPool());

@@ -72,7 +72,9 @@ final class DeclaredDestinationTest extends ClientFixture {
 
     @Test
     void createsNothingForASenderThatMayNotPublish() {
-        var rules = ObjectKind.ACL_PROFILE.attributes().defaults()
+        var rules = ObjectKind.ACL_PROFILE
+                .attributes()
+                .defaults()
                 .with(AclProfileAttributes.CONNECT, DefaultAction.ALLOW)
                 .with(AclProfileAttributes.PUBLISH, DefaultAction.DISALLOW);
         broker.administration("default").objects().change(ObjectName.of(ObjectKind.ACL_PROFILE, "default"), rules, -1);

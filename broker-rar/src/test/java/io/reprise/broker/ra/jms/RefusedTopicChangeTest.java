@@ -26,7 +26,9 @@ class RefusedTopicChangeTest extends ClientFixture {
 
     @Test
     void keepsTheMessagesWhenTheNewTopicIsDenied() {
-        var rules = ObjectKind.ACL_PROFILE.attributes().defaults()
+        var rules = ObjectKind.ACL_PROFILE
+                .attributes()
+                .defaults()
                 .with(AclProfileAttributes.CONNECT, DefaultAction.ALLOW)
                 .with(AclProfileAttributes.SUBSCRIBE, DefaultAction.DISALLOW);
         broker.administration("default").objects().change(ObjectName.of(ObjectKind.ACL_PROFILE, "default"), rules, -1);

@@ -55,12 +55,14 @@ class ManagedConnectionFactoryTest {
         pooled.getConnection(subject, REQUEST);
         pooled.cleanup();
         assertThat(factory.getInvalidConnections(Set.of(pooled))).isEmpty();
-        assertThat(factory.matchManagedConnections(Set.of(pooled), subject, REQUEST)).isSameAs(pooled);
+        assertThat(factory.matchManagedConnections(Set.of(pooled), subject, REQUEST))
+                .isSameAs(pooled);
 
         broker.spi().deleteVpn("shop", -1);
 
         assertThat(factory.getInvalidConnections(Set.of(pooled))).containsExactly(pooled);
-        assertThat(factory.matchManagedConnections(Set.of(pooled), subject, REQUEST)).isNull();
+        assertThat(factory.matchManagedConnections(Set.of(pooled), subject, REQUEST))
+                .isNull();
         pooled.destroy();
     }
 
@@ -81,7 +83,7 @@ class ManagedConnectionFactoryTest {
     }
 
     private void deploy() throws ResourceException {
-        factory.createConnectionFactory(
-                (managed, request) -> managed.createManagedConnection(subject, request).getConnection(subject, request));
+        factory.createConnectionFactory((managed, request) ->
+                managed.createManagedConnection(subject, request).getConnection(subject, request));
     }
 }

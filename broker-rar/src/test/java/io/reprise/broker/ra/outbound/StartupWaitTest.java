@@ -14,7 +14,8 @@ class StartupWaitTest {
     private final AtomicInteger attempts = new AtomicInteger();
 
     /** Each attempt takes one second. */
-    private final StartupWait startup = new StartupWait(Duration.ofSeconds(3), () -> Instant.ofEpochSecond(attempts.get()));
+    private final StartupWait startup =
+            new StartupWait(Duration.ofSeconds(3), () -> Instant.ofEpochSecond(attempts.get()));
 
     @Test
     void returnsOnceTheBrokerHasStarted() {
@@ -35,7 +36,8 @@ class StartupWaitTest {
 
     @Test
     void doesNotRepeatAWrongPassword() {
-        assertThatThrownBy(() -> startup.until(failing(1, ErrorCode.UNAUTHORIZED))).hasMessage("the cause");
+        assertThatThrownBy(() -> startup.until(failing(1, ErrorCode.UNAUTHORIZED)))
+                .hasMessage("the cause");
     }
 
     private Runnable failing(int times, ErrorCode code) {

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** What WildFly's transaction manager really does with the resource. */
 class NarayanaTest {
     private final TransactionManager manager = TestTransactions.manager();
+
     @RegisterExtension
     private final ObservedBroker broker = new ObservedBroker();
 

@@ -77,7 +77,8 @@ class RecoveryOfAllVpnsTest {
         orders.failListings(new BrokerException(ErrorCode.VPN_STARTING, "recovering"));
 
         assertXaError(XAException.XAER_RMFAIL, () -> factory.recover(XAResource.TMSTARTRSCAN));
-        assertThat(VpnXaResource.forRecovery(new FixedAccess(home.spi(), registry)).recover(XAResource.TMSTARTRSCAN))
+        assertThat(VpnXaResource.forRecovery(new FixedAccess(home.spi(), registry))
+                        .recover(XAResource.TMSTARTRSCAN))
                 .as("listed by the resource of its own VPN")
                 .hasSize(1);
     }

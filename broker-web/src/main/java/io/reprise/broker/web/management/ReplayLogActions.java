@@ -58,7 +58,10 @@ public final class ReplayLogActions {
         olderThan
                 .filter(clock.instant().plus(CENTURY)::isBefore)
                 .ifPresent(time -> fields.problems()
-                        .refuse(OLDER_THAN, time.toString(), "at most 100 years from now; digits are read as unix seconds"));
+                        .refuse(
+                                OLDER_THAN,
+                                time.toString(),
+                                "at most 100 years from now; digits are read as unix seconds"));
         fields.refuseBoth(OLDER_THAN, BEFORE);
         if (!fields.has(OLDER_THAN) && !fields.has(BEFORE)) {
             fields.problems()

@@ -19,7 +19,10 @@ record RetryAfter(String text) {
         try {
             long seconds = text.matches("\\d{1,18}")
                     ? Long.parseLong(text)
-                    : DateTimeFormatter.RFC_1123_DATE_TIME.parse(text, Instant::from).getEpochSecond() - now.getEpochSecond();
+                    : DateTimeFormatter.RFC_1123_DATE_TIME
+                                    .parse(text, Instant::from)
+                                    .getEpochSecond()
+                            - now.getEpochSecond();
             return Optional.of(Duration.ofSeconds(Math.max(MIN_SECONDS, Math.min(seconds, MAX_SECONDS))));
         } catch (DateTimeParseException malformed) {
             return Optional.empty();

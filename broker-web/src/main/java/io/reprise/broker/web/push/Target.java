@@ -149,7 +149,9 @@ final class Target {
 
     /** Pauses for as long as the target asked, or for {@code retryDelay} if it did not say. */
     void throttled(PostOutcome.Throttled answer) {
-        backOff(answer.reason(), answer.retryAfter().delay(services.clock().instant()).orElse(retryDelay()));
+        backOff(
+                answer.reason(),
+                answer.retryAfter().delay(services.clock().instant()).orElse(retryDelay()));
     }
 
     private Duration retryDelay() {

@@ -61,7 +61,9 @@ public final class BodyFields extends JsonFields {
 
     /** An inclusive upper bound. Unix seconds include their whole second, because listed times are rounded down. */
     public Optional<Instant> endTime(String name, InstantSource clock) {
-        boolean inSeconds = ReplayTime.UNIX_SECONDS.matcher(given(name).orElse("").toString()).matches();
+        boolean inSeconds = ReplayTime.UNIX_SECONDS
+                .matcher(given(name).orElse("").toString())
+                .matches();
         return time(name, clock).map(time -> inSeconds ? time.plusMillis(999) : time);
     }
 

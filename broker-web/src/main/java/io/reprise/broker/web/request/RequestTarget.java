@@ -31,8 +31,8 @@ public final class RequestTarget implements ContainerRequestFilter {
         String query = uri.getRawQuery();
         requireUtf8(query);
         if (path.contains(";")) {
-            request.setRequestUri(URI.create(uri.getScheme() + "://" + uri.getRawAuthority()
-                    + path.replace(";", "%3B") + (query == null ? "" : "?" + query)));
+            request.setRequestUri(URI.create(uri.getScheme() + "://" + uri.getRawAuthority() + path.replace(";", "%3B")
+                    + (query == null ? "" : "?" + query)));
         }
     }
 

@@ -145,7 +145,8 @@ class ConsumeTest {
     void refusesAnAnswerThatIsTooLarge() {
         byte[] large = new byte[SubjectContent.MAX_BYTES / 3 + 1];
         Message message = Message.to(TopicName.of("/a")).bytes(large).build();
-        server.vpn().changeVpn(VpnSettings.DEFAULTS.with(VpnAttributes.MAX_CACHE_BYTES, 2L * SubjectContent.MAX_BYTES), -1);
+        server.vpn()
+                .changeVpn(VpnSettings.DEFAULTS.with(VpnAttributes.MAX_CACHE_BYTES, 2L * SubjectContent.MAX_BYTES), -1);
         for (int i = 0; i < 3; i++) {
             server.engine().publish(message);
         }

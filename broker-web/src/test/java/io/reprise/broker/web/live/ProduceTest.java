@@ -56,7 +56,8 @@ class ProduceTest {
     void publishesInAnotherVpn() {
         server.as("client").post(PRODUCE + "&vpn=other", "142");
 
-        assertThat(server.broker().administration("other").snapshot("/Stocks/NYSE/IBM")).isPresent();
+        assertThat(server.broker().administration("other").snapshot("/Stocks/NYSE/IBM"))
+                .isPresent();
         assertThat(server.vpn().snapshot("/Stocks/NYSE/IBM")).isEmpty();
     }
 

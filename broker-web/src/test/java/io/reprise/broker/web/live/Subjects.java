@@ -41,7 +41,10 @@ record Subjects(TestEngine engine) {
     /** Publishes retained guaranteed messages. */
     void publish(String subject, String... texts) {
         engine.publish(Stream.of(texts)
-                .map(text -> Message.to(TopicName.of(subject)).text(text).retained(true).build())
+                .map(text -> Message.to(TopicName.of(subject))
+                        .text(text)
+                        .retained(true)
+                        .build())
                 .toArray(Message[]::new));
         awaitDispatch();
     }

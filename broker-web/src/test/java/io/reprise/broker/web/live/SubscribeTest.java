@@ -111,7 +111,10 @@ class SubscribeTest {
 
     @Test
     void saysHowManyDirectMessagesWereLost() throws Exception {
-        Message direct = Message.to(TopicName.of("/a")).deliveryMode(DeliveryMode.DIRECT).text("x").build();
+        Message direct = Message.to(TopicName.of("/a"))
+                .deliveryMode(DeliveryMode.DIRECT)
+                .text("x")
+                .build();
         server.spy().intercept(LiveSubjects.class, "subscribe", call -> {
             Object subscription = call.proceed();
             for (int i = 0; i < LiveRequest.DEFAULT_BUFFER_MESSAGES + 4; i++) {
@@ -142,9 +145,8 @@ class SubscribeTest {
             }
 
             assertThat(ids)
-                    .isEqualTo(IntStream.rangeClosed(1, count)
-                            .mapToObj(this::id)
-                            .toList());
+                    .isEqualTo(
+                            IntStream.rangeClosed(1, count).mapToObj(this::id).toList());
         }
     }
 
@@ -212,7 +214,8 @@ class SubscribeTest {
 
             await().until(ofStalled::isClosed);
             assertThat(ofStalled.stream().endReason()).contains("did not keep up");
-            assertThat(server.vpn().client(ofStalled.request().clientName()).liveMsgs()).isLessThan(100);
+            assertThat(server.vpn().client(ofStalled.request().clientName()).liveMsgs())
+                    .isLessThan(100);
         }
     }
 

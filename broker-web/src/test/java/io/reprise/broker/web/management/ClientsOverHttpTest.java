@@ -30,10 +30,13 @@ class ClientsOverHttpTest {
         List<ClientView> clients = List.of(client("http:alice", 3), client("shop/1", 0));
         Spy spy = server.spy();
         spy.intercept(VpnAdministration.class, "clients", call -> clients);
-        spy.intercept(VpnAdministration.class, "client", call -> clients.stream()
-                .filter(client -> client.name().equals(call.argument(String.class)))
-                .findFirst()
-                .orElseGet(() -> server.vpn().client(call.argument(String.class))));
+        spy.intercept(
+                VpnAdministration.class,
+                "client",
+                call -> clients.stream()
+                        .filter(client -> client.name().equals(call.argument(String.class)))
+                        .findFirst()
+                        .orElseGet(() -> server.vpn().client(call.argument(String.class))));
         spy.intercept(VpnAdministration.class, "flows", call -> {
             call.proceed();
             return List.of(flow(9), flow(10), flow(11));

@@ -252,7 +252,9 @@ class ConfigEndpointsTest {
         assertThat(patch.sempDescription()).contains("queue 'q'").contains("ETag " + first.etagAfter(1));
         assertThat(settings("q").maxBindCount()).isEqualTo(2);
         assertThat(server.vpn().endpoint(EndpointKind.QUEUE, "r")).isEmpty();
-        assertThat(server.as("admin").delete(QUEUES + "/q", "If-Match", first.etagAfter(1)).status())
+        assertThat(server.as("admin")
+                        .delete(QUEUES + "/q", "If-Match", first.etagAfter(1))
+                        .status())
                 .isEqualTo(200);
     }
 

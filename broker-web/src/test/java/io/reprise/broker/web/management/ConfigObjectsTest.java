@@ -37,7 +37,9 @@ class ConfigObjectsTest {
     void createsAProfileThatForbidsWhatIsNotSaid() {
         assertThat(created.status()).as(created.text()).isEqualTo(200);
         ObjectName name = ObjectName.of(ObjectKind.ACL_PROFILE, "sensors");
-        assertThat(created.etag()).isEqualTo("\"" + server.vpn().objects().find(name).orElseThrow().version() + "\"");
+        assertThat(created.etag())
+                .isEqualTo(
+                        "\"" + server.vpn().objects().find(name).orElseThrow().version() + "\"");
         assertThat(created.data())
                 .hasToString("{\"msgVpnName\":\"default\",\"aclProfileName\":\"sensors\","
                         + "\"clientConnectDefaultAction\":\"disallow\",\"publishTopicDefaultAction\":\"allow\","

@@ -120,11 +120,17 @@ class ConfigReplayLogsTest {
         Answer put = server.as("admin").json("PUT", LOG, "{}", "If-None-Match", "*");
 
         assertThat(List.of(patch.status(), delete.status(), put.status())).containsOnly(412);
-        assertThat(patch.sempDescription()).contains("replay log 'all' of VPN 'default' has ETag " + first.etagAfter(1));
+        assertThat(patch.sempDescription())
+                .contains("replay log 'all' of VPN 'default' has ETag " + first.etagAfter(1));
         assertThat(view().settings().maxSpoolBytes()).isEqualTo(7_000_000);
-        assertThat(server.as("monitor").get(LOG, "If-None-Match", first.etagAfter(1)).status())
+        assertThat(server.as("monitor")
+                        .get(LOG, "If-None-Match", first.etagAfter(1))
+                        .status())
                 .isEqualTo(304);
-        assertThat(server.as("admin").delete(LOG, "If-Match", first.etagAfter(1)).status()).isEqualTo(200);
+        assertThat(server.as("admin")
+                        .delete(LOG, "If-Match", first.etagAfter(1))
+                        .status())
+                .isEqualTo(200);
         assertThat(server.vpn().replayLogView()).isEmpty();
     }
 

@@ -99,7 +99,9 @@ class ConfigVpnsTest {
         Answer answer = server.as("admin").json("POST", VPNS, "{'msgVpnName':'orders eu','maxMsgSpoolUsage':7}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        assertThat(answer.etag()).isEqualTo("\"" + server.broker().administration("orders eu").vpn().version() + "\"");
+        assertThat(answer.etag())
+                .isEqualTo(
+                        "\"" + server.broker().administration("orders eu").vpn().version() + "\"");
         assertThat(answer.data().getString("msgVpnName")).isEqualTo("orders eu");
         assertThat(answer.data().getInt("maxMsgSpoolUsage")).isEqualTo(7);
         assertThat(answer.json().getJsonObject("links").getString("uri")).endsWith("/config/msgVpns/orders%20eu");

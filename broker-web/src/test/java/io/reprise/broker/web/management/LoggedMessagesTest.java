@@ -42,8 +42,11 @@ class LoggedMessagesTest {
     /** Messages 10, 20, … 250, taken in at 1000 s, 1001 s, … */
     @BeforeEach
     void logMessages() {
-        server.vpn().createReplayLog("all", ReplayLogSettings.DEFAULTS.with(
-                Map.of("maxSpoolUsage", 5, "ingressEnabled", true, "topicFilterEnabled", true)));
+        server.vpn()
+                .createReplayLog(
+                        "all",
+                        ReplayLogSettings.DEFAULTS.with(
+                                Map.of("maxSpoolUsage", 5, "ingressEnabled", true, "topicFilterEnabled", true)));
         server.vpn().addReplayLogFilter("all", TopicFilter.of("*/*"));
         Message[] batch = new Message[10];
         Arrays.fill(batch, Message.to(TopicName.of("unlogged")).build());
@@ -194,8 +197,10 @@ class LoggedMessagesTest {
 
     @Test
     void cutsNoCharacterInTwoAndShowsBytesInBase64() {
-        engine.publish(Message.to(TopicName.of("a/b")).text("x" + "ü".repeat(200)).build());
-        engine.publish(Message.to(TopicName.of("a/b")).bytes(new byte[] {1, 2, 3}).build());
+        engine.publish(
+                Message.to(TopicName.of("a/b")).text("x" + "ü".repeat(200)).build());
+        engine.publish(
+                Message.to(TopicName.of("a/b")).bytes(new byte[] {1, 2, 3}).build());
 
         List<JsonObject> rows = server.as("browser")
                 .get(MSGS + "?order=desc&count=2")
@@ -231,20 +236,27 @@ class LoggedMessagesTest {
     @Test
     void showsWhatTheLogHolds() {
         // Every counter gets a different value, so that a swapped field shows.
-        server.spy().intercept(ReplayLog.class, "status", call -> new ReplayLogStatus(
-                2500, 24, 10, 1_000_000, 250, 1_024_000, 1_000_000, 25, 1, 3, 60, 6, 4_000, 900, 600, 61));
+        server.spy()
+                .intercept(
+                        ReplayLog.class,
+                        "status",
+                        call -> new ReplayLogStatus(
+                                2500, 24, 10, 1_000_000, 250, 1_024_000, 1_000_000, 25, 1, 3, 60, 6, 4_000, 900, 600,
+                                61));
         Answer answer = server.as("monitor").get(LOG);
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.data().toString())
-                .isEqualTo(engine.withIds("{\"msgVpnName\":\"default\",\"replayLogName\":\"all\",\"ingressEnabled\":true,"
-                        + "\"egressEnabled\":false,\"maxSpoolUsage\":5,\"topicFilterEnabled\":true,"
-                        + "\"createdTime\":1000,\"spoolUsageBytes\":2500,\"spooledMsgCount\":24,\"oldestMsgId\":10,"
-                        + "\"oldestReplicationGroupMsgId\":\"RMID(10)\",\"oldestSpooledTime\":1000,\"newestMsgId\":250,"
-                        + "\"newestReplicationGroupMsgId\":\"RMID(250)\","
-                        + "\"newestSpooledTime\":1024,\"loggedMsgs\":25,\"trimmedMsgs\":1,"
-                        + "\"discardReplayLogOverQuota\":3,\"loggedMsgsLastMinute\":60,\"trimmedMsgsLastMinute\":6,"
-                        + "\"loggedBytes\":4000,\"trimmedBytes\":900,\"loggedBytesLastMinute\":600,\"trimmedBytesLastMinute\":61}"));
+                .isEqualTo(
+                        engine.withIds(
+                                "{\"msgVpnName\":\"default\",\"replayLogName\":\"all\",\"ingressEnabled\":true,"
+                                        + "\"egressEnabled\":false,\"maxSpoolUsage\":5,\"topicFilterEnabled\":true,"
+                                        + "\"createdTime\":1000,\"spoolUsageBytes\":2500,\"spooledMsgCount\":24,\"oldestMsgId\":10,"
+                                        + "\"oldestReplicationGroupMsgId\":\"RMID(10)\",\"oldestSpooledTime\":1000,\"newestMsgId\":250,"
+                                        + "\"newestReplicationGroupMsgId\":\"RMID(250)\","
+                                        + "\"newestSpooledTime\":1024,\"loggedMsgs\":25,\"trimmedMsgs\":1,"
+                                        + "\"discardReplayLogOverQuota\":3,\"loggedMsgsLastMinute\":60,\"trimmedMsgsLastMinute\":6,"
+                                        + "\"loggedBytes\":4000,\"trimmedBytes\":900,\"loggedBytesLastMinute\":600,\"trimmedBytesLastMinute\":61}"));
         server.vpn().replayLog().trimOlderThan(Instant.ofEpochSecond(5_000));
         server.spy().restore(ReplayLog.class, "status");
         assertThat(server.as("monitor")

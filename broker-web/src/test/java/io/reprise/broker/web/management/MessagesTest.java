@@ -42,7 +42,8 @@ class MessagesTest {
         engine.createEndpoint(EndpointKind.TOPIC_ENDPOINT, "q", ">");
         engine.changeEndpoint(EndpointKind.TOPIC_ENDPOINT, "q", Map.of("deliveryDelay", 600));
         engine.publish(IntStream.rangeClosed(1, 23)
-                .mapToObj(i -> Message.to(TopicName.of("t" + i)).property("size", i).build())
+                .mapToObj(i ->
+                        Message.to(TopicName.of("t" + i)).property("size", i).build())
                 .toArray(Message[]::new));
     }
 
@@ -63,9 +64,23 @@ class MessagesTest {
         // Every field gets a different value, so that a swapped field shows.
         Optional<DeadLetter> death = Optional.of(new DeadLetter(DeathReason.TTL, "home", 4_000, 3));
         MessageView view = new MessageView(
-                3, new ReplicationGroupMsgId(1, 3), "t3", 10, 4, 5_999, 7_001, 2, MessageState.DELAYED, 9_999, "", death);
-        server.spy().intercept(
-                EndpointMessages.class, "message", call -> call.argument(Long.class) == 3 ? Optional.of(view) : call.proceed());
+                3,
+                new ReplicationGroupMsgId(1, 3),
+                "t3",
+                10,
+                4,
+                5_999,
+                7_001,
+                2,
+                MessageState.DELAYED,
+                9_999,
+                "",
+                death);
+        server.spy()
+                .intercept(
+                        EndpointMessages.class,
+                        "message",
+                        call -> call.argument(Long.class) == 3 ? Optional.of(view) : call.proceed());
         Answer answer = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues/q/msgs/3");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);

@@ -50,7 +50,10 @@ class MonitorAndActionTest {
         MessageVpn vpn = server.broker().vpn("default");
         List<TopicFilter> filters = List.of(TopicFilter.ofDirectSubscriber("t"));
         for (int buffer : new int[] {1, 10, 10}) {
-            vpn.live().subscribe(new LiveRequest(filters, new LiveStart.Snapshot(), Duration.ZERO, buffer, 10_000, "c"), () -> {});
+            vpn.live()
+                    .subscribe(
+                            new LiveRequest(filters, new LiveStart.Snapshot(), Duration.ZERO, buffer, 10_000, "c"),
+                            () -> {});
         }
         Message message = Message.to(TopicName.of("t")).build();
         server.engine().publish(message, message, message, message);
@@ -83,9 +86,29 @@ class MonitorAndActionTest {
     void showsTheReplayOfAQueue() {
         createQueue("q");
         // Every field gets a different value, so that a swapped field shows.
-        server.spy().intercept(Replays.class, "status", call -> new ReplayStatus(
-                ReplayState.PENDING_COMPLETE, 31, 32, 33, 34, 35, 36, 37_999, 38_000, 39_000,
-                ReplayFailure.CANCELLED, 40_000, 41, 42, 43, 44_000, 45, 46));
+        server.spy()
+                .intercept(
+                        Replays.class,
+                        "status",
+                        call -> new ReplayStatus(
+                                ReplayState.PENDING_COMPLETE,
+                                31,
+                                32,
+                                33,
+                                34,
+                                35,
+                                36,
+                                37_999,
+                                38_000,
+                                39_000,
+                                ReplayFailure.CANCELLED,
+                                40_000,
+                                41,
+                                42,
+                                43,
+                                44_000,
+                                45,
+                                46));
 
         JsonObject queue = server.as("monitor")
                 .get("SEMP/v2/monitor/" + VPN + "/queues/q?select=replay*,lastReplay*")
@@ -183,7 +206,10 @@ class MonitorAndActionTest {
     void copiesAMessageOfAQueue() {
         createQueue("q");
         server.engine().createEndpoint(EndpointKind.QUEUE, "other", ">");
-        server.engine().publish(Message.to(TopicName.of("a")).build(), Message.to(TopicName.of("b")).build());
+        server.engine()
+                .publish(
+                        Message.to(TopicName.of("a")).build(),
+                        Message.to(TopicName.of("b")).build());
         String id = server.engine().id(2).format();
         String action = "SEMP/v2/action/msgVpns/default/queues/q/copyMsgFromQueue";
 
@@ -217,7 +243,11 @@ class MonitorAndActionTest {
     @Test
     void listsAlarmsThatHoldAndThoseThatEnded() {
         Alarms alarms = new Alarms(); // the engine would clear its own alarms, whose causes are absent
-        server.spy().intercept(Broker.class, "shared", call -> call.arguments().contains(Alarms.class) ? alarms : call.proceed());
+        server.spy()
+                .intercept(
+                        Broker.class,
+                        "shared",
+                        call -> call.arguments().contains(Alarms.class) ? alarms : call.proceed());
         alarms.raise(AlarmCode.MESSAGES_HELD, "default", "queue 'q'", "3 messages", Instant.ofEpochSecond(5));
         alarms.raise(AlarmCode.DATABASE_AWAY, "default", "", "refused", Instant.ofEpochSecond(6));
         alarms.raise(AlarmCode.DATABASE_AWAY, "other", "", "refused", Instant.ofEpochSecond(6));
@@ -248,8 +278,11 @@ class MonitorAndActionTest {
     }
 
     private void replayUnconsumed(String... queues) {
-        server.vpn().createReplayLog("log", ReplayLogSettings.DEFAULTS.with(
-                Map.of("maxSpoolUsage", 5, "ingressEnabled", true, "egressEnabled", true)));
+        server.vpn()
+                .createReplayLog(
+                        "log",
+                        ReplayLogSettings.DEFAULTS.with(
+                                Map.of("maxSpoolUsage", 5, "ingressEnabled", true, "egressEnabled", true)));
         server.engine().publish(Message.to(TopicName.of("t")).build());
         Replays replays = server.vpn().replays();
         for (String queue : queues) {

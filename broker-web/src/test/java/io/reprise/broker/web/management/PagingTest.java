@@ -44,7 +44,10 @@ class PagingTest {
         Answer second = server.as("monitor").get(QUEUES + "?" + first.nextPage());
         Answer third = server.as("monitor").get(QUEUES + "?" + second.nextPage());
 
-        assertThat(first.column("queueName")).hasSize(10).startsWith("#DEAD_MSG_QUEUE", "q00").endsWith("q08");
+        assertThat(first.column("queueName"))
+                .hasSize(10)
+                .startsWith("#DEAD_MSG_QUEUE", "q00")
+                .endsWith("q08");
         assertThat(first.meta().getInt("count")).isEqualTo(26);
         assertThat(first.meta().getJsonObject("paging").getString("nextPageUri"))
                 .isEqualTo(server.as("monitor").root() + QUEUES + "?" + first.nextPage());

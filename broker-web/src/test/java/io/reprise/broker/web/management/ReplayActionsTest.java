@@ -44,20 +44,26 @@ class ReplayActionsTest {
         engine.createEndpoint(EndpointKind.QUEUE, "a/b", "wanted");
         engine.createEndpoint(EndpointKind.TOPIC_ENDPOINT, "t", "wanted");
         publish(3, "wanted");
-        server.vpn().createReplayLog("log", ReplayLogSettings.DEFAULTS.with(
-                Map.of("maxSpoolUsage", 5, "ingressEnabled", true, "egressEnabled", true)));
+        server.vpn()
+                .createReplayLog(
+                        "log",
+                        ReplayLogSettings.DEFAULTS.with(
+                                Map.of("maxSpoolUsage", 5, "ingressEnabled", true, "egressEnabled", true)));
         publish(7, "wanted");
         publish(13, "unwanted");
     }
 
     private void publish(int count, String topic) {
-        engine.publish(Collections.nCopies(count, Message.to(TopicName.of(topic)).build()).toArray(Message[]::new));
+        engine.publish(
+                Collections.nCopies(count, Message.to(TopicName.of(topic)).build())
+                        .toArray(Message[]::new));
     }
 
     /** The actions that reached the engine, such as {@code start queue q}. */
     private List<String> done() {
         return engine.actions().stream()
-                .map(call -> call.name() + " " + call.argument(EndpointKind.class).text() + " " + call.argument(String.class))
+                .map(call -> call.name() + " "
+                        + call.argument(EndpointKind.class).text() + " " + call.argument(String.class))
                 .toList();
     }
 
@@ -98,8 +104,7 @@ class ReplayActionsTest {
 
         act("admin", QUEUE + "/startReplay", "{'fromTime':" + value + "}");
 
-        assertThat(requests())
-                .containsExactly(ReplayRequest.from(new ReplayStart.FromTime(time)));
+        assertThat(requests()).containsExactly(ReplayRequest.from(new ReplayStart.FromTime(time)));
     }
 
     @Test
@@ -203,7 +208,8 @@ class ReplayActionsTest {
 
     @Test
     void saysInADryRunWhatTheTopicFilterMeans() {
-        server.as("admin").json("PATCH", "SEMP/v2/config/msgVpns/default/replayLogs/log", "{'topicFilterEnabled':true}");
+        server.as("admin")
+                .json("PATCH", "SEMP/v2/config/msgVpns/default/replayLogs/log", "{'topicFilterEnabled':true}");
 
         Answer answer = act("admin", QUEUE + "/startReplay", "{'dryRun':true}");
 
@@ -332,8 +338,11 @@ class ReplayActionsTest {
         Answer answer = act("operator", QUEUE + "/copyMsgFromReplayLog", "{'replicationGroupMsgId':'" + id + "'}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-        assertThat(engine.actions()).extracting(Call::arguments).containsExactly(List.of(id, EndpointKind.QUEUE, "a/b"));
-        assertThat(answer.data().getString("replicationGroupMsgId")).isEqualTo(engine.id(24).format());
+        assertThat(engine.actions())
+                .extracting(Call::arguments)
+                .containsExactly(List.of(id, EndpointKind.QUEUE, "a/b"));
+        assertThat(answer.data().getString("replicationGroupMsgId"))
+                .isEqualTo(engine.id(24).format());
         assertThat(server.vpn().messages(EndpointKind.QUEUE, "a/b").message(24)).isPresent();
     }
 
@@ -347,7 +356,8 @@ class ReplayActionsTest {
         engine.advance(Duration.ofMillis(377)); // the first millisecond of the next second
         publish(1, "wanted");
 
-        Answer answer = act("admin", QUEUE + "/startReplay", "{'fromTime':" + times.get(0) + ",'toTime':" + times.get(21) + "}");
+        Answer answer = act(
+                "admin", QUEUE + "/startReplay", "{'fromTime':" + times.get(0) + ",'toTime':" + times.get(21) + "}");
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.data().getInt("loggedMsgCount")).isEqualTo(22);

@@ -49,10 +49,11 @@ class SnapshotsTest {
         String one = SNAPSHOTS + "/prices%2FA";
 
         assertThat(server.as("admin").get(one).data())
-                .hasToString("{\"msgVpnName\":\"default\",\"subject\":\"prices/A\",\"msgId\":2,\"spooledTime\":1700000000,"
-                        + "\"inMemory\":true,\"messageId\":\"\",\"correlationId\":\"\",\"type\":\"\",\"contentType\":\"\","
-                        + "\"replyTo\":\"\",\"properties\":{},\"bodyKind\":\"text\",\"payloadSize\":11,"
-                        + "\"payloadPreview\":\"of prices/A\"}");
+                .hasToString(
+                        "{\"msgVpnName\":\"default\",\"subject\":\"prices/A\",\"msgId\":2,\"spooledTime\":1700000000,"
+                                + "\"inMemory\":true,\"messageId\":\"\",\"correlationId\":\"\",\"type\":\"\",\"contentType\":\"\","
+                                + "\"replyTo\":\"\",\"properties\":{},\"bodyKind\":\"text\",\"payloadSize\":11,"
+                                + "\"payloadPreview\":\"of prices/A\"}");
         assertThat(server.as("monitor").get(one).data()).doesNotContainKey("payloadPreview");
     }
 

@@ -13,7 +13,8 @@ import java.util.Map;
 
 /** Descriptions of the actions, with the schemas of what they take and tell. A new action gets its description here. */
 final class ActionOperations {
-    private static final String TIME = " Unix seconds, an ISO 8601 time with an offset, or a negative duration (-PT20M).";
+    private static final String TIME =
+            " Unix seconds, an ISO 8601 time with an offset, or a negative duration (-PT20M).";
 
     private ActionOperations() {}
 
@@ -61,9 +62,7 @@ final class ActionOperations {
                                 "Cancels the running replay and restores the unacknowledged backlog.")
                         .takes("CancelReplay", EMPTY)
                         .refuses(ErrorCode.REPLAY_NOT_RUNNING),
-                Description.of(
-                                "ReplayActions.copy",
-                                "Copies one message from the replay log to the {endpoint}.")
+                Description.of("ReplayActions.copy", "Copies one message from the replay log to the {endpoint}.")
                         .takes("CopyMsgFromReplayLog", "{'replicationGroupMsgId':'{replicationGroupMsgId}'}")
                         .tells("CopiedMsg")
                         .refuses(
@@ -73,9 +72,7 @@ final class ActionOperations {
                                 ErrorCode.NOT_ALLOWED,
                                 ErrorCode.QUEUE_QUOTA_EXCEEDED,
                                 ErrorCode.VPN_QUOTA_EXCEEDED),
-                Description.of(
-                                "EndpointActions.copyMsgFromQueue",
-                                "Copies one message from a queue to the {endpoint}.")
+                Description.of("EndpointActions.copyMsgFromQueue", "Copies one message from a queue to the {endpoint}.")
                         .takes(
                                 "CopyMsgFromQueue",
                                 "{'sourceQueueName':'orders/eu','replicationGroupMsgId':'{replicationGroupMsgId}'}")
@@ -132,9 +129,7 @@ final class ActionOperations {
                 "CopyMsgFromQueue",
                 Fields.of("The queued message to copy.")
                         .text("sourceQueueName", "The source queue.")
-                        .text(
-                                "replicationGroupMsgId",
-                                "The id of the message on the source queue.")
+                        .text("replicationGroupMsgId", "The id of the message on the source queue.")
                         .required("sourceQueueName", "replicationGroupMsgId")
                         .schema());
         schemas.put(

@@ -24,15 +24,12 @@ final class DefinitionOperations {
                                 "Exports the configuration of all VPNs, without secrets, messages or default values.")
                         .plain(JSON, Fields.reference("Definitions"), DOCUMENT, "")
                         .versioned(),
-                Description.of(
-                                "DefinitionsResource.readVpn",
-                                "Exports the configuration of one VPN.")
+                Description.of("DefinitionsResource.readVpn", "Exports the configuration of one VPN.")
                         .plain(JSON, Fields.reference("Definitions"), DOCUMENT, "")
                         .versioned(),
-                imports(
-                        Description.of(
-                                "DefinitionsResource.replace",
-                                "Validates the whole document, then imports each VPN in one transaction.")),
+                imports(Description.of(
+                        "DefinitionsResource.replace",
+                        "Validates the whole document, then imports each VPN in one transaction.")),
                 imports(Description.of(
                         "DefinitionsResource.replaceVpn",
                         "Imports the definitions of one VPN, creating it if necessary.")));
@@ -40,21 +37,20 @@ final class DefinitionOperations {
 
     private static Description imports(Description description) {
         return description
-                .with(
-                        List.of(
-                                Parameters.query("dryRun", Parameters.flag(false), "Returns the plan without applying it."),
-                                Parameters.query(
-                                        "prune",
-                                        Parameters.flag(false),
-                                        "Deletes objects that the document omits, in the VPNs that it names."),
-                                Parameters.query(
-                                        "pruneMessages",
-                                        Parameters.flag(false),
-                                        "Allows pruning endpoints and replay logs that contain messages."),
-                                Parameters.query(
-                                        "onConflict",
-                                        Parameters.words("fail", "fail", "replace", "keep"),
-                                        "How to handle an existing object with different settings.")))
+                .with(List.of(
+                        Parameters.query("dryRun", Parameters.flag(false), "Returns the plan without applying it."),
+                        Parameters.query(
+                                "prune",
+                                Parameters.flag(false),
+                                "Deletes objects that the document omits, in the VPNs that it names."),
+                        Parameters.query(
+                                "pruneMessages",
+                                Parameters.flag(false),
+                                "Allows pruning endpoints and replay logs that contain messages."),
+                        Parameters.query(
+                                "onConflict",
+                                Parameters.words("fail", "fail", "replace", "keep"),
+                                "How to handle an existing object with different settings.")))
                 .takes("Definitions", EXAMPLE)
                 .tells("ImportPlan")
                 .versioned()
@@ -80,13 +76,15 @@ final class DefinitionOperations {
                 "MsgVpnDefinition",
                 new ObjectSchema()
                         .additionalProperties(new Schema<>())
-                        .description(
-                                "A VPN's settings (see MsgVpn) and its nested collections, such as "
-                                        + "queues, topicEndpoints, replayLogs and aclProfiles."));
+                        .description("A VPN's settings (see MsgVpn) and its nested collections, such as "
+                                + "queues, topicEndpoints, replayLogs and aclProfiles."));
         Fields plan = Fields.of("The plan or result of an import.")
                 .flag("applied", "Whether the import was applied.")
                 .list("changes", "PlannedChange", "One entry per object.")
-                .list("problems", "DefinitionProblem", "Problems that prevent the import. Only a dry run lists them here.");
+                .list(
+                        "problems",
+                        "DefinitionProblem",
+                        "Problems that prevent the import. Only a dry run lists them here.");
         for (PlannedAction action : PlannedAction.values()) {
             plan.number(action.word() + "Count", "Number of changes with the action " + action.word() + ".");
         }

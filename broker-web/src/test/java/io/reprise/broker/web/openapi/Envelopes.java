@@ -48,9 +48,7 @@ final class Envelopes {
         schemas.put("SempErrorMeta", meta().object("error", "SempErrorDetail").schema());
         schemas.put(
                 "SempError",
-                Fields.of("An error response.")
-                        .object("meta", "SempErrorMeta")
-                        .schema());
+                Fields.of("An error response.").object("meta", "SempErrorMeta").schema());
         schemas.put(
                 "SempLinks",
                 new ObjectSchema()
@@ -86,7 +84,8 @@ final class Envelopes {
     }
 
     private static Schema<?> problem() {
-        return Fields.of("An RFC 9457 problem document. The request had no effect, except that the outcome of a 504 is unknown.")
+        return Fields.of(
+                        "An RFC 9457 problem document. The request had no effect, except that the outcome of a 504 is unknown.")
                 .text("type", "urn:reprise:error: and the code.")
                 .text("title", "The error in one sentence.")
                 .number("status", "The HTTP status.")

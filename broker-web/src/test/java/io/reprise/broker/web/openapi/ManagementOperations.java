@@ -23,8 +23,7 @@ final class ManagementOperations {
                         .refuses(ErrorCode.ALREADY_EXISTS, ErrorCode.MISSING_PARAMETER),
                 Description.of(
                                 "ConfigVpns.replace",
-                                "Creates or replaces a VPN. Omitted settings get their defaults. "
-                                        + VERSION)
+                                "Creates or replaces a VPN. Omitted settings get their defaults. " + VERSION)
                         .takes("MsgVpn", "{'maxMsgSpoolUsage':800}")
                         .object("MsgVpn")
                         .versioned(),
@@ -38,9 +37,7 @@ final class ManagementOperations {
                                         + "except its dead message queue.")
                         .versioned()
                         .refuses(ErrorCode.NOT_ALLOWED),
-                Description.of(
-                                "ConfigEndpoints.list",
-                                "Lists a VPN's {endpoints} and their settings by name.")
+                Description.of("ConfigEndpoints.list", "Lists a VPN's {endpoints} and their settings by name.")
                         .list("MsgVpn{Endpoint}"),
                 Description.of("ConfigEndpoints.read", "A {endpoint}'s settings.")
                         .object("MsgVpn{Endpoint}")
@@ -94,7 +91,9 @@ final class ManagementOperations {
                         .takes("MsgVpn{Endpoint}Subscription", EMPTY)
                         .object("MsgVpn{Endpoint}Subscription")
                         .refuses(ErrorCode.INVALID_TOPIC, ErrorCode.NOT_ALLOWED, ErrorCode.SUBSCRIPTION_LIMIT),
-                Description.of("Subscriptions.delete", "Deletes a subscription. Messages already on the endpoint are kept.")
+                Description.of(
+                                "Subscriptions.delete",
+                                "Deletes a subscription. Messages already on the endpoint are kept.")
                         .refuses(ErrorCode.INVALID_TOPIC),
                 Description.of("ConfigReplayLogs.list", "Lists the VPN's replay log, if it has one.")
                         .list("MsgVpnReplayLog"),
@@ -109,8 +108,7 @@ final class ManagementOperations {
                         .refuses(ErrorCode.ALREADY_EXISTS, ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED),
                 Description.of(
                                 "ConfigReplayLogs.replace",
-                                "Creates or replaces the replay log. Omitted settings get their defaults. "
-                                        + VERSION)
+                                "Creates or replaces the replay log. Omitted settings get their defaults. " + VERSION)
                         .takes("MsgVpnReplayLog", "{'ingressEnabled':true,'egressEnabled':true,'maxSpoolUsage':1000}")
                         .object("MsgVpnReplayLog")
                         .versioned()
@@ -136,9 +134,7 @@ final class ManagementOperations {
                                 ErrorCode.MISSING_PARAMETER,
                                 ErrorCode.INVALID_TOPIC,
                                 ErrorCode.SUBSCRIPTION_LIMIT),
-                Description.of(
-                                "ReplayLogFilters.createIfAbsent",
-                                "Adds a subscription or exception unless it exists.")
+                Description.of("ReplayLogFilters.createIfAbsent", "Adds a subscription or exception unless it exists.")
                         .takes("MsgVpnReplayLogTopicFilterSubscription", EMPTY)
                         .object("MsgVpnReplayLogTopicFilterSubscription")
                         .refuses(ErrorCode.INVALID_TOPIC, ErrorCode.SUBSCRIPTION_LIMIT),
@@ -173,7 +169,9 @@ final class ManagementOperations {
                 Description.of("ConfigObjects.readOwned", "Returns the {object}.")
                         .object("MsgVpnAclProfile{Object}")
                         .versioned(),
-                Description.of("ConfigObjects.createOwned", "Creates the {object}. Omitted settings get their defaults.")
+                Description.of(
+                                "ConfigObjects.createOwned",
+                                "Creates the {object}. Omitted settings get their defaults.")
                         .takes("MsgVpnAclProfile{Object}", "{'{attribute}':'{example}'}")
                         .object("MsgVpnAclProfile{Object}")
                         .refuses(ErrorCode.ALREADY_EXISTS, ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED),
@@ -187,14 +185,14 @@ final class ManagementOperations {
                 Description.of("ConfigObjects.deleteOwned", "Deletes the {object} and its child objects.")
                         .versioned()
                         .refuses(ErrorCode.NOT_ALLOWED),
-                Description.of(
-                                "DeliveryPointParts.list",
-                                "Lists a REST delivery point's {objects} by name.")
+                Description.of("DeliveryPointParts.list", "Lists a REST delivery point's {objects} by name.")
                         .list("{Monitor}MsgVpnRestDeliveryPoint{Object}"),
                 Description.of("DeliveryPointParts.read", "Returns the {object}.")
                         .object("{Monitor}MsgVpnRestDeliveryPoint{Object}")
                         .versioned(),
-                Description.of("DeliveryPointParts.create", "Creates the {object}. Omitted settings get their defaults.")
+                Description.of(
+                                "DeliveryPointParts.create",
+                                "Creates the {object}. Omitted settings get their defaults.")
                         .takes("MsgVpnRestDeliveryPoint{Object}", "{'{attribute}':'{example}'}")
                         .object("MsgVpnRestDeliveryPoint{Object}")
                         .refuses(ErrorCode.ALREADY_EXISTS, ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_SUPPORTED),
@@ -212,14 +210,14 @@ final class ManagementOperations {
                         .object("MsgVpnRestDeliveryPoint{Object}")
                         .versioned()
                         .refuses(ErrorCode.NOT_SUPPORTED),
-                Description.of(
-                                "DeliveryPointParts.delete",
-                                "Deletes the {object}. Requests in progress finish first.")
+                Description.of("DeliveryPointParts.delete", "Deletes the {object}. Requests in progress finish first.")
                         .versioned(),
                 Description.of("MonitorVpns.list", "Lists the VPNs and their statistics.")
                         .list("MonitorMsgVpn"),
                 Description.of("MonitorVpns.read", "A VPN's statistics.").object("MonitorMsgVpn"),
-                Description.of("MonitorEndpoints.list", "Lists a VPN's {endpoints} with their statistics and replay state.")
+                Description.of(
+                                "MonitorEndpoints.list",
+                                "Lists a VPN's {endpoints} with their statistics and replay state.")
                         .list("MonitorMsgVpn{Endpoint}"),
                 Description.of("MonitorEndpoints.read", "A {endpoint}'s statistics and replay state.")
                         .object("MonitorMsgVpn{Endpoint}"),
@@ -234,22 +232,19 @@ final class ManagementOperations {
                                 "LoggedMessages.list",
                                 "Lists the logged messages. Payloads require the admin or browse role. A "
                                         + "filtered list has no count.")
-                        .with(
-                                List.of(
-                                        Parameters.query(
-                                                "order",
-                                                Parameters.words("asc", "asc", "desc"),
-                                                "Sort order by message id."),
-                                        Parameters.query(
-                                                "fromTime",
-                                                Parameters.text(),
-                                                "Start time of the first page: Unix seconds, an ISO 8601 "
-                                                        + "time with an offset, or a negative duration (-PT20M)."),
-                                        Parameters.query(
-                                                "fromMsg",
-                                                Parameters.text(),
-                                                "The replicationGroupMsgId at which the first page "
-                                                        + "starts. It may already be trimmed.")))
+                        .with(List.of(
+                                Parameters.query(
+                                        "order", Parameters.words("asc", "asc", "desc"), "Sort order by message id."),
+                                Parameters.query(
+                                        "fromTime",
+                                        Parameters.text(),
+                                        "Start time of the first page: Unix seconds, an ISO 8601 "
+                                                + "time with an offset, or a negative duration (-PT20M)."),
+                                Parameters.query(
+                                        "fromMsg",
+                                        Parameters.text(),
+                                        "The replicationGroupMsgId at which the first page "
+                                                + "starts. It may already be trimmed.")))
                         .list("MonitorMsgVpnReplayLogMsg"),
                 Description.of("LoggedMessages.read", "A message in the replay log.")
                         .object("MonitorMsgVpnReplayLogMsg"),
@@ -265,9 +260,7 @@ final class ManagementOperations {
                         .list("MonitorMsgVpnActivation"),
                 Description.of("ActivationResource.read", "An activation of a message-driven bean on this server.")
                         .object("MonitorMsgVpnActivation"),
-                Description.of(
-                                "AlarmResource.list",
-                                "Lists a VPN's active and recently cleared alarms on this server.")
+                Description.of("AlarmResource.list", "Lists a VPN's active and recently cleared alarms on this server.")
                         .list("MonitorMsgVpnAlarm"),
                 Description.of(
                                 "ClientResource.list",
@@ -279,13 +272,9 @@ final class ManagementOperations {
                         .list("MonitorMsgVpn{Endpoint}TxFlow"),
                 Description.of("FlowResource.read", "A flow bound to a {endpoint}.")
                         .object("MonitorMsgVpn{Endpoint}TxFlow"),
-                Description.of(
-                                "RejectionResource.ofVpn",
-                                "Counts rejected sends by reason since the broker started.")
+                Description.of("RejectionResource.ofVpn", "Counts rejected sends by reason since the broker started.")
                         .list("MonitorMsgVpnRejection"),
-                Description.of(
-                                "RejectionResource.ofClient",
-                                "Counts a client's rejected sends by reason.")
+                Description.of("RejectionResource.ofClient", "Counts a client's rejected sends by reason.")
                         .list("MonitorMsgVpnRejection"));
     }
 }

@@ -56,10 +56,7 @@ final class MessagingOperations {
                         .with(List.of(Parameters.subject()))
                         .with(Parameters.ofSubjects())
                         .with(List.of(
-                                query(
-                                        "closure",
-                                        text(),
-                                        "Correlation text. The default is the time of receipt."),
+                                query("closure", text(), "Correlation text. The default is the time of receipt."),
                                 query(
                                         "retained",
                                         Parameters.flag(true),
@@ -95,9 +92,7 @@ final class MessagingOperations {
                                         "With epoch, the position to recover from.")))
                         .plain(JSON, Fields.reference("SubjectContent"), "The messages.", "")
                         .refuses(ErrorCode.INVALID_TOPIC, ErrorCode.MESSAGE_TOO_BIG, ErrorCode.NOT_FOUND),
-                Description.of(
-                                "SnapshotResource.delete",
-                                "Deletes a subject's snapshot, if it has one.")
+                Description.of("SnapshotResource.delete", "Deletes a subject's snapshot, if it has one.")
                         .id("deleteSnapshot")
                         .with(List.of(Parameters.subject()))
                         .with(Parameters.ofSubjects())
@@ -179,7 +174,13 @@ final class MessagingOperations {
                 Fields.of("The result of publishing to a subject.")
                         .text("subject", "As given in the request.")
                         .text("closure", "The message's closure.")
-                        .oneOf("status", "OK, or the kind of failure.", "OK", "FAILED", "DENY", "MESSAGE_SIZE_LIMIT_EXCEEDED")
+                        .oneOf(
+                                "status",
+                                "OK, or the kind of failure.",
+                                "OK",
+                                "FAILED",
+                                "DENY",
+                                "MESSAGE_SIZE_LIMIT_EXCEEDED")
                         .text("code", "The error's code, if it is not OK.")
                         .text("detail", "A description of the failure.")
                         .schema());

@@ -82,14 +82,12 @@ final class OpenApiDocument {
         components.setResponses(refusals);
         return new OpenAPI()
                 .openapi("3.0.3")
-                .info(
-                        new Info()
-                                .title("Reprise")
-                                .version("0.1")
-                                .description(
-                                        "Management modelled on SEMP v2, messaging, metrics and health "
-                                                + "checks. See the manual at docs/README.md. Each operation lists "
-                                                + "its roles under x-roles."))
+                .info(new Info()
+                        .title("Reprise")
+                        .version("0.1")
+                        .description("Management modelled on SEMP v2, messaging, metrics and health "
+                                + "checks. See the manual at docs/README.md. Each operation lists "
+                                + "its roles under x-roles."))
                 .servers(List.of(new Server().url("/reprise")))
                 .security(List.of(
                         new SecurityRequirement().addList("basic"), new SecurityRequirement().addList("bearer")))

@@ -37,13 +37,13 @@ final class ReceivingOperations {
                                 ErrorCode.MAX_BIND_COUNT_REACHED,
                                 ErrorCode.TOO_MANY_CONSUMERS,
                                 ErrorCode.VPN_STARTING),
-                Description.of("ConsumerResource.delete", "Deletes a consumer and returns its unsettled messages to the endpoint.")
+                Description.of(
+                                "ConsumerResource.delete",
+                                "Deletes a consumer and returns its unsettled messages to the endpoint.")
                         .id("delete{Endpoint}Consumer")
                         .status(204)
                         .refuses(ErrorCode.INVALID_PARAMETER),
-                Description.of(
-                                "ConsumerResource.receive",
-                                "Waits for messages. Returns an empty list on timeout.")
+                Description.of("ConsumerResource.receive", "Waits for messages. Returns an empty list on timeout.")
                         .id("receiveFrom{Endpoint}")
                         .takes("ReceiveOrder", "{'max':10,'wait':'PT20S'}")
                         .plain(JSON, Fields.reference("ReceivedMessages"), "The messages.", "")
@@ -58,7 +58,9 @@ final class ReceivingOperations {
                         .id("get{Endpoint}ConsumerMessages")
                         .plain(JSON, Fields.reference("ReceivedMessages"), "The messages.", "")
                         .refuses(ErrorCode.INVALID_PARAMETER),
-                Description.of("ConsumerResource.settle", "Accepts, releases, fails or rejects messages by their tokens.")
+                Description.of(
+                                "ConsumerResource.settle",
+                                "Accepts, releases, fails or rejects messages by their tokens.")
                         .id("settle{Endpoint}Messages")
                         .takes("SettleOrder", "{'accept':['1','2'],'reject':['3']}")
                         .plain(JSON, Fields.reference("Settlements"), "The result for each token.", "")
@@ -179,10 +181,7 @@ final class ReceivingOperations {
                 .oneOf("bodyKind", "The kind of body.", "none", "text", "bytes", "map", "stream", "object")
                 .add("body", new Schema<>(), "Text, an object for a map, a list for a stream, or Base64.")
                 .oneOf("encoding", "Present if the body is Base64.", "base64")
-                .add(
-                        "cloudEvent",
-                        new ObjectSchema(),
-                        "A CloudEvent in structured mode. It replaces the body.")
+                .add("cloudEvent", new ObjectSchema(), "A CloudEvent in structured mode. It replaces the body.")
                 .schema();
     }
 }

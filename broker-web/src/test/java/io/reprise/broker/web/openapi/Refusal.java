@@ -58,9 +58,7 @@ record Refusal(int status, List<ErrorCode> codes, boolean semp) {
         if (status == UNAVAILABLE) {
             response.addHeaderObject(
                     "Retry-After",
-                    new Header()
-                            .description("Seconds to wait before retrying.")
-                            .schema(Parameters.text()));
+                    new Header().description("Seconds to wait before retrying.").schema(Parameters.text()));
         }
         return response;
     }

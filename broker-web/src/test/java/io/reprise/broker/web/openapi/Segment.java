@@ -89,13 +89,7 @@ enum Segment {
             "string",
             "The id returned when the consumer was created.",
             "kR3fPz0qWm4X7tYb9cVdLsA1"),
-    REST_TOPIC(
-            "TOPIC",
-            "",
-            "topic",
-            "string",
-            "The topic. Levels may be separated by / or %2F.",
-            "orders/eu/42");
+    REST_TOPIC("TOPIC", "", "topic", "string", "The topic. Levels may be separated by / or %2F.", "orders/eu/42");
 
     private final String segment;
     private final String word;

@@ -43,7 +43,8 @@ final class Stage {
 
     /** A value that stays equal as long as nothing is configured, published or acted on. */
     List<Object> everything() {
-        return List.of(definitions(), server.engine().published(), server.engine().actions());
+        return List.of(
+                definitions(), server.engine().published(), server.engine().actions());
     }
 
     private Definitions definitions() {

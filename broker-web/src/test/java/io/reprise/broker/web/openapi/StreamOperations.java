@@ -39,9 +39,8 @@ final class StreamOperations {
     private static Operation subscribe() {
         List<Parameter> parameters = new ArrayList<>();
         parameters.add(Parameters.subject()
-                .description(
-                        "A subject or filter (* matches one level, a final > all further levels). "
-                                + "Repeatable up to 100 times."));
+                .description("A subject or filter (* matches one level, a final > all further levels). "
+                        + "Repeatable up to 100 times."));
         parameters.addAll(Parameters.ofSubjects());
         parameters.add(Parameters.query(
                 "history",
@@ -77,7 +76,10 @@ final class StreamOperations {
                 .getResponses()
                 .addApiResponse(
                         "426",
-                        Responses.of("The request is not a WebSocket upgrade.", "application/problem+json", Fields.reference("Problem")));
+                        Responses.of(
+                                "The request is not a WebSocket upgrade.",
+                                "application/problem+json",
+                                Fields.reference("Problem")));
         return operation;
     }
 

@@ -93,7 +93,8 @@ final class Certificates {
             command.add("-J" + option);
         }
         // Stretching the password of a throwaway key store takes most of the tool's time.
-        List.of("keyPbe", "certPbe", "mac").forEach(use -> command.add("-J-Dkeystore.pkcs12." + use + "IterationCount=1"));
+        List.of("keyPbe", "certPbe", "mac")
+                .forEach(use -> command.add("-J-Dkeystore.pkcs12." + use + "IterationCount=1"));
         command.addAll(options);
         command.addAll(List.of("-keystore", store.toString(), "-storetype", "PKCS12", "-storepass", PASSWORD));
         try {

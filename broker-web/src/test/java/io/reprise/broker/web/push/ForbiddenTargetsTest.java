@@ -49,9 +49,8 @@ class ForbiddenTargetsTest extends PushStage {
         queue.put(text("an order"));
         configure(hook.port(), Map.of("remoteHost", host));
 
-        start(
-                "0.0.0.0/0,[::/0]" + (host.matches("[a-zA-Z0-9.]*[a-zA-Z][a-zA-Z0-9.]*") ? "," + host : ""),
-                name -> new InetAddress[] {InetAddress.getLoopbackAddress()});
+        start("0.0.0.0/0,[::/0]" + (host.matches("[a-zA-Z0-9.]*[a-zA-Z][a-zA-Z0-9.]*") ? "," + host : ""), name ->
+                new InetAddress[] {InetAddress.getLoopbackAddress()});
 
         assertThat(figures(CONSUMER).refusedAttempts()).isPositive();
         assertThat(hook.requests()).isEmpty();
@@ -66,7 +65,9 @@ class ForbiddenTargetsTest extends PushStage {
 
         try (WebHook forbidden = hook.twinAt("127.0.0.2")) {
             start("127.0.0.1", host -> new InetAddress[] {
-                InetAddress.getByName("127.0.0.2"), InetAddress.getByName("127.0.0.1"), InetAddress.getByName("127.0.0.2")
+                InetAddress.getByName("127.0.0.2"),
+                InetAddress.getByName("127.0.0.1"),
+                InetAddress.getByName("127.0.0.2")
             });
 
             eventually(() -> settled().size() == 2);

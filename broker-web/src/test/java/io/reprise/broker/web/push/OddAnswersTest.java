@@ -206,7 +206,9 @@ class OddAnswersTest extends PushStage {
             start("127.0.0.1");
 
             try (Socket connection = deaf.accept()) {
-                assertThat(connection.getInputStream().read()).as("the request has begun").isEqualTo('P');
+                assertThat(connection.getInputStream().read())
+                        .as("the request has begun")
+                        .isEqualTo('P');
                 passSeconds(1);
 
                 eventually(() -> !settled().isEmpty());

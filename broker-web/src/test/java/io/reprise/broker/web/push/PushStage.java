@@ -47,7 +47,8 @@ abstract class PushStage {
     void start(String allowed, HostResolver resolver) {
         pushing.start(
                 engine::observed,
-                new Pushing.Parts(executor, executor, this::thread, AllowedTargets.parse(allowed), resolver, engine::now));
+                new Pushing.Parts(
+                        executor, executor, this::thread, AllowedTargets.parse(allowed), resolver, engine::now));
         tick();
     }
 

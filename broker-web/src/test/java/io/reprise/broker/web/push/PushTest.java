@@ -73,8 +73,7 @@ class PushTest extends PushStage {
                         request.header("Solace-user-property-colour").getBytes(StandardCharsets.ISO_8859_1),
                         StandardCharsets.UTF_8))
                 .isEqualTo("grün");
-        assertThat(engine.callers())
-                .contains(new ClientIdentity("#rdp/shop", ClientIdentity.IN_SERVER, true));
+        assertThat(engine.callers()).contains(new ClientIdentity("#rdp/shop", ClientIdentity.IN_SERVER, true));
     }
 
     @Test

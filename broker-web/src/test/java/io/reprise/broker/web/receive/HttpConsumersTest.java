@@ -97,7 +97,8 @@ class HttpConsumersTest {
         List<Held> answered = new ArrayList<>();
         consumer.receive(receive(answered::addAll));
         // An earlier receive takes the only slot after this one was admitted.
-        Held earlier = consumer.held().add(Objects.requireNonNull(consumer.session().receiveNow()));
+        Held earlier =
+                consumer.held().add(Objects.requireNonNull(consumer.session().receiveNow()));
 
         tasks.remove().run();
 

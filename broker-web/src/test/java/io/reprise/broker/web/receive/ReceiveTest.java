@@ -168,8 +168,7 @@ class ReceiveTest {
 
     private JsonObject body(BodyKind kind, byte[] bytes) {
         ReceivingClient client = client();
-        server.queue()
-                .put(Message.to(TopicName.of("t")).body(kind, bytes).build());
+        server.queue().put(Message.to(TopicName.of("t")).body(kind, bytes).build());
         JsonObject json = only(client.receive("{}"));
         client.settle("{'accept':['1']}");
         client.delete();
@@ -290,7 +289,9 @@ class ReceiveTest {
             put(server, "x".repeat(20_000_000));
             Socket socket = receiveRaw(client());
             silent.add(socket);
-            assertThat(socket.getInputStream().read()).as("the answer has begun").isEqualTo('H');
+            assertThat(socket.getInputStream().read())
+                    .as("the answer has begun")
+                    .isEqualTo('H');
         }
         put(server, "a");
 

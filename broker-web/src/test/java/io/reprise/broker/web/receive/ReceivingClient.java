@@ -25,8 +25,7 @@ record ReceivingClient(HttpServer server, String user, String path) {
 
     static void put(HttpServer server, String... texts) {
         for (String text : texts) {
-            server.queue()
-                    .put(Message.to(TopicName.of("t")).text(text).build());
+            server.queue().put(Message.to(TopicName.of("t")).text(text).build());
         }
     }
 

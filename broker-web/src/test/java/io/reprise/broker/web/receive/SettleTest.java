@@ -50,8 +50,7 @@ class SettleTest {
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.json().getJsonObject("settlements").toString())
                 .isEqualTo("{\"1\":\"accepted\",\"2\":\"released\",\"4\":\"failed\",\"3\":\"rejected\"}");
-        assertThat(server.queue().events())
-                .containsExactly("accepted 1", "returned 2", "failed 4", "rejected 3");
+        assertThat(server.queue().events()).containsExactly("accepted 1", "returned 2", "failed 4", "rejected 3");
     }
 
     @Test

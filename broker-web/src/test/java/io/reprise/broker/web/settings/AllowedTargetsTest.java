@@ -46,13 +46,23 @@ class AllowedTargetsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "127.9.9.9", "::1", "0:0:0:0:0:0:0:1", "::ffff:7f00:1", "0.0.0.0", "0", "::",
-                "169.254.1.1", "::ffff:169.254.1.1", "fe80::1", "224.0.0.1"
+                "127.9.9.9",
+                "::1",
+                "0:0:0:0:0:0:0:1",
+                "::ffff:7f00:1",
+                "0.0.0.0",
+                "0",
+                "::",
+                "169.254.1.1",
+                "::ffff:169.254.1.1",
+                "fe80::1",
+                "224.0.0.1"
             })
     void neitherANameNorAnOpenRangeAllowsALocalAddress(String literal) throws UnknownHostException {
         AllowedTargets targets = AllowedTargets.parse("0.0.0.0/0,[::/0],a.example");
 
-        assertThat(targets.allows("a.example", InetAddress.getByName(literal), 80)).isFalse();
+        assertThat(targets.allows("a.example", InetAddress.getByName(literal), 80))
+                .isFalse();
     }
 
     @ParameterizedTest

@@ -8,7 +8,10 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
 /** Receives every event. */
-@JMSDestinationDefinition(name = AllEarthquakes.JNDI_NAME, interfaceName = "jakarta.jms.Queue", destinationName = AllEarthquakes.QUEUE)
+@JMSDestinationDefinition(
+        name = AllEarthquakes.JNDI_NAME,
+        interfaceName = "jakarta.jms.Queue",
+        destinationName = AllEarthquakes.QUEUE)
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),

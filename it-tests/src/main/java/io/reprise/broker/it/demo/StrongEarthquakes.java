@@ -8,7 +8,10 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
 /** Receives earthquakes of magnitude 5 and more, of any network. */
-@JMSDestinationDefinition(name = StrongEarthquakes.JNDI_NAME, interfaceName = "jakarta.jms.Queue", destinationName = StrongEarthquakes.QUEUE)
+@JMSDestinationDefinition(
+        name = StrongEarthquakes.JNDI_NAME,
+        interfaceName = "jakarta.jms.Queue",
+        destinationName = StrongEarthquakes.QUEUE)
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),

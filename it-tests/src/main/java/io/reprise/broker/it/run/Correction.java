@@ -38,7 +38,8 @@ final class Correction {
 
     void run(Counts counts) {
         counts.add("matched by " + MISSPELT, client.depth(QUEUE), 0);
-        out.println("Correction: " + QUEUE + " now subscribes to " + RIGHT + "; replaying the messages published since " + since);
+        out.println("Correction: " + QUEUE + " now subscribes to " + RIGHT + "; replaying the messages published since "
+                + since);
         client.unsubscribe(QUEUE, MISSPELT);
         client.subscribe(QUEUE, RIGHT);
         long foreseen = client.startReplay(QUEUE, Map.of("fromTime", since, "dryRun", true))

@@ -41,7 +41,8 @@ final class Demonstration {
         correction.run(counts);
         stocks.run(counts);
         counts.print(out);
-        out.println(counts.match() ? "Demonstration: every count matches" : "Demonstration: FAILED, see the counts above");
+        out.println(
+                counts.match() ? "Demonstration: every count matches" : "Demonstration: FAILED, see the counts above");
         return counts.match();
     }
 }

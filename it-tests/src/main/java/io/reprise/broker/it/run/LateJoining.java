@@ -42,14 +42,12 @@ final class LateJoining {
         counts.add("replayed to the late joiner", replayed.received(), DemonstrationResult.EVENTS);
         counts.order(replayed.inOrder());
         if (replayed.ofEarlierRuns() > 0) {
-            counts.remark("messages from earlier runs replayed to the late joiner: "
-                    + replayed.ofEarlierRuns());
+            counts.remark("messages from earlier runs replayed to the late joiner: " + replayed.ofEarlierRuns());
         }
         out.println("Late joiner: publishing one live message:");
         int number = DemonstrationResult.EVENTS + 1;
         calls.call("POST", "/demo/live?run=" + run + "&number=" + number, out::println);
-        counts.add(
-                "received live by the late joiner", receive(run, 1).received(), 1);
+        counts.add("received live by the late joiner", receive(run, 1).received(), 1);
     }
 
     private LateResult receive(String run, int count) {

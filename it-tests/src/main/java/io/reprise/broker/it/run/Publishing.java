@@ -15,8 +15,7 @@ final class Publishing {
     }
 
     void run(String run, Counts counts) {
-        out.println("Demonstration: publishing " + DemonstrationResult.EVENTS
-                + " earthquakes; the two beans receive:");
+        out.println("Demonstration: publishing " + DemonstrationResult.EVENTS + " earthquakes; the two beans receive:");
         String last = calls.call("POST", "/demo/run?run=" + run, out::println);
         if (DemonstrationResult.isResult(last)) {
             count(DemonstrationResult.parse(last), counts);

@@ -14,7 +14,8 @@ import java.util.Properties;
  * @param exit {@code run.exit}: end after the demonstration; default false
  * @param jvmArgs {@code run.jvm.args}: further options for the server's JVM, separated by spaces; default none
  */
-record RunOptions(Path data, int httpPort, int managementPort, int databasePort, int heapMb, boolean exit, String jvmArgs) {
+record RunOptions(
+        Path data, int httpPort, int managementPort, int databasePort, int heapMb, boolean exit, String jvmArgs) {
 
     /** All options for the server's JVM. */
     String[] serverOptions() {

@@ -150,7 +150,8 @@ final class Stack {
     private void subscribe(RepriseClient client, String queue, String filter) {
         client.awaitConsumers(queue, 1, READY_LIMIT);
         boolean subscribed = client.configure("GET", "queues/" + queue + "/subscriptions", Map.of()).asList().stream()
-                .anyMatch(subscription -> subscription.get("subscriptionTopic").asString().equals(filter));
+                .anyMatch(subscription ->
+                        subscription.get("subscriptionTopic").asString().equals(filter));
         if (!subscribed) {
             client.subscribe(queue, filter);
         }

@@ -35,8 +35,7 @@ final class StockTicker {
                     "snapshots received by a late subscriber",
                     snapshots,
                     prices.newest().size());
-            counts.add(
-                    "live updates received", updates, prices.newest().size());
+            counts.add("live updates received", updates, prices.newest().size());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             counts.fail("the stock demonstration was interrupted");

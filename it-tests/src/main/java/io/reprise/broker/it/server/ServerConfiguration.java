@@ -20,13 +20,18 @@ import org.jspecify.annotations.Nullable;
  * @param replace whether the default connection factory, {@code java:/JmsXA} and {@code java:/ConnectionFactory} are Reprise's
  */
 public record ServerConfiguration(
-        boolean prepared, boolean artemis, boolean microProfileHealth, List<ApplicationDatasource> datasources, boolean replace) {
+        boolean prepared,
+        boolean artemis,
+        boolean microProfileHealth,
+        List<ApplicationDatasource> datasources,
+        boolean replace) {
 
     static final String FILE = "standalone-full.xml";
 
     public ServerConfiguration {
         if (replace && !(prepared && artemis)) {
-            throw new IllegalArgumentException("Replace mode needs a prepared server with Artemis, which defines the destinations");
+            throw new IllegalArgumentException(
+                    "Replace mode needs a prepared server with Artemis, which defines the destinations");
         }
         datasources = List.copyOf(datasources);
     }

@@ -32,7 +32,9 @@ public final class SetupScript {
 
     /** The additional commands of {@code reprise.mode=replace}, except those for the deployed driver. */
     List<String> replaceCommands() {
-        return replaceCommands.stream().filter(line -> !line.startsWith("/deployment-overlay=reprise-driver")).toList();
+        return replaceCommands.stream()
+                .filter(line -> !line.startsWith("/deployment-overlay=reprise-driver"))
+                .toList();
     }
 
     /** What it does in its batch, but for the driver, which the kit brings as a module. */

@@ -33,11 +33,13 @@ class BesideArtemisIT {
 
     @BeforeAll
     static void deployAndRestart() {
-        server = WildFlyServer.create(SuiteServer.settings(Path.of("target", "it", "beside-artemis"), TestSchema.create())
-                .withConfiguration(ServerConfiguration.reprise().withArtemis()));
+        server = WildFlyServer.create(
+                SuiteServer.settings(Path.of("target", "it", "beside-artemis"), TestSchema.create())
+                        .withConfiguration(ServerConfiguration.reprise().withArtemis()));
         server.start();
         SuiteServer.install(server.management());
-        application = new ProbeApplication(server::management, server.httpUri(), "legacy").deploy(ArtemisApplication.class, LegacyWorker.class, LegacyReader.class, LegacyInvalid.class);
+        application = new ProbeApplication(server::management, server.httpUri(), "legacy")
+                .deploy(ArtemisApplication.class, LegacyWorker.class, LegacyReader.class, LegacyInvalid.class);
         server.stop();
         server.start();
         client = new RepriseClient(server.httpUri(), SuiteUsers.SUITE.name(), SuiteUsers.SUITE.password());
@@ -51,12 +53,16 @@ class BesideArtemisIT {
 
     @Test
     void bootsWithAnInvalidBeanAndReportsIt() {
-        assertThat(client.alarms("activation-invalid")).singleElement().asString().contains("maxSession = 'many'");
+        assertThat(client.alarms("activation-invalid"))
+                .singleElement()
+                .asString()
+                .contains("maxSession = 'many'");
     }
 
     @Test
     void raisesNoAlarmForAStartingBroker() throws IOException {
-        assertThat(Files.readAllLines(server.log())).noneMatch(line -> line.contains("activation-unbound") && line.contains("starting"));
+        assertThat(Files.readAllLines(server.log()))
+                .noneMatch(line -> line.contains("activation-unbound") && line.contains("starting"));
     }
 
     @Test
@@ -82,16 +88,21 @@ class BesideArtemisIT {
         application.get("send?do=news");
 
         assertThat(application.awaitSeen("Reader", 2)).hasSize(2);
-        assertThat(Files.readAllLines(server.log())).filteredOn(line -> line.contains("_AMQ_DUPL_ID")).hasSize(1);
+        assertThat(Files.readAllLines(server.log()))
+                .filteredOn(line -> line.contains("_AMQ_DUPL_ID"))
+                .hasSize(1);
     }
 
     @Test
     void namesEveryRouteToArtemis() {
         assertThat(application.get("send?do=work&artemis=true")).isEqualTo("sent");
 
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(client.alarms("destination-split"))
-                .satisfiesExactlyInAnyOrder(
-                        queue -> assertThat(queue).contains("queue 'work'", "java:/JmsXA", "legacy.war", "waiting in Artemis: 1"),
-                        topic -> assertThat(topic).contains("connectionFactoryLookup", "reprise.mode=replace")));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(client.alarms("destination-split"))
+                        .satisfiesExactlyInAnyOrder(
+                                queue -> assertThat(queue)
+                                        .contains("queue 'work'", "java:/JmsXA", "legacy.war", "waiting in Artemis: 1"),
+                                topic ->
+                                        assertThat(topic).contains("connectionFactoryLookup", "reprise.mode=replace")));
     }
 }

@@ -209,7 +209,8 @@ class ConnectionFactoriesIT {
 
             send(connection.createSession(), "hello");
 
-            assertThat(heard.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).getBody(String.class)).isEqualTo("hello");
+            assertThat(heard.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).getBody(String.class))
+                    .isEqualTo("hello");
         }
     }
 
@@ -227,7 +228,8 @@ class ConnectionFactoriesIT {
                         .isInstanceOf(InvalidDestinationRuntimeException.class);
             }
 
-            assertThat(connection.createSession().createConsumer(temporary).receive(TIMEOUT.toMillis())).isNotNull();
+            assertThat(connection.createSession().createConsumer(temporary).receive(TIMEOUT.toMillis()))
+                    .isNotNull();
         }
 
         assertThat(exists(temporary)).isFalse();
@@ -252,7 +254,8 @@ class ConnectionFactoriesIT {
     void releasesDroppedContextsButNotOneWhoseProducerIsStillUsed() throws Exception {
         JMSProducer stillUsed = local.createContext().createProducer();
         Set<Thread> before = connectionThreads();
-        List<Queue> temporaries = Stream.<Queue>generate(() -> managed.createContext().createTemporaryQueue())
+        List<Queue> temporaries = Stream.<Queue>generate(
+                        () -> managed.createContext().createTemporaryQueue())
                 .limit(100)
                 .toList();
 
@@ -302,7 +305,10 @@ class ConnectionFactoriesIT {
     }
 
     private static ConditionFactory await() {
-        return Awaitility.await().pollInSameThread().dontCatchUncaughtExceptions().atMost(TIMEOUT);
+        return Awaitility.await()
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .atMost(TIMEOUT);
     }
 
     private static void send(JMSContext context, String text) {

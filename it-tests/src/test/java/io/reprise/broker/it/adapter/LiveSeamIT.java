@@ -36,8 +36,9 @@ class LiveSeamIT {
 
     private static final ProbeApplication publisher = ProbeApplication.shared("seam-publisher");
 
-    private final List<ProbeApplication> beans =
-            IntStream.range(0, BEANS).mapToObj(i -> ProbeApplication.shared("seam" + i)).toList();
+    private final List<ProbeApplication> beans = IntStream.range(0, BEANS)
+            .mapToObj(i -> ProbeApplication.shared("seam" + i))
+            .toList();
 
     @Deployment(testable = false)
     static WebArchive archive() {

@@ -156,11 +156,14 @@ class PoisonIT {
                 .collect(Collectors.groupingBy(Attempt::name, TreeMap::new, Collectors.toList()));
         List<Attempt> good = attempts.remove("good");
         assertThat(good).extracting(Attempt::count).containsExactly(1);
-        assertThat(attempts).hasSize(100).allSatisfy((name, own) -> assertThat(own).extracting(Attempt::count).containsExactly(1, 2, 3, 4));
+        assertThat(attempts)
+                .hasSize(100)
+                .allSatisfy((name, own) ->
+                        assertThat(own).extracting(Attempt::count).containsExactly(1, 2, 3, 4));
         if (Campaign.assertsTimes()) {
-        assertThat(good.get(0).begunNanos())
-                .as("before the one in front of it comes again")
-                .isLessThan(attempts.get("b" + FAILING_BEFORE).get(1).begunNanos());
+            assertThat(good.get(0).begunNanos())
+                    .as("before the one in front of it comes again")
+                    .isLessThan(attempts.get("b" + FAILING_BEFORE).get(1).begunNanos());
             attempts.values().forEach(PoisonIT::requireWaits);
         }
         assertThat(deadMessages()).hasSize(100).allSatisfy((name, count) -> {

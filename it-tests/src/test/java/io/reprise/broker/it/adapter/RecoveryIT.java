@@ -38,16 +38,15 @@ class RecoveryIT {
 
     @Test
     void leavesNothingInDoubtAndDoesEachExactlyOnce() throws SQLException {
-            IntStream.range(0, MESSAGES)
-                    .forEach(
-                            i -> broker.client().sendToQueue("it.shop", "m" + i + " send=9999 xa=9999"));
-            awaitLines(MESSAGES / 3);
-            broker.server().kill();
-            broker.server().start();
-            RepriseClient client = broker.client();
-            client.awaitReady(PATIENCE);
-            client.awaitDrained("it.shop", PATIENCE);
-            awaitSent(MESSAGES);
+        IntStream.range(0, MESSAGES)
+                .forEach(i -> broker.client().sendToQueue("it.shop", "m" + i + " send=9999 xa=9999"));
+        awaitLines(MESSAGES / 3);
+        broker.server().kill();
+        broker.server().start();
+        RepriseClient client = broker.client();
+        client.awaitReady(PATIENCE);
+        client.awaitDrained("it.shop", PATIENCE);
+        awaitSent(MESSAGES);
 
         assertThat(lines()).hasSize(MESSAGES).doesNotHaveDuplicates();
         // The rows follow the log, at some distance on a busy machine.

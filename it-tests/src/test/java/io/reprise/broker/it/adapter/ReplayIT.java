@@ -298,7 +298,9 @@ class ReplayIT {
     }
 
     private static int written(String name) throws SQLException {
-        return SharedBroker.database().column("SELECT name FROM replayed WHERE name = '" + name + "'").size();
+        return SharedBroker.database()
+                .column("SELECT name FROM replayed WHERE name = '" + name + "'")
+                .size();
     }
 
     private static void createQueue(String queue, String filter) {

@@ -58,7 +58,8 @@ class RestartIT {
         server.start();
         server.management().deploy(BrokerEar.file());
         client = new RepriseClient(server.httpUri(), SuiteUsers.SUITE.name(), SuiteUsers.SUITE.password());
-        server.management().deploy(ShrinkWrap.create(WebArchive.class, "startup.war").addClass(StartupSender.class));
+        server.management()
+                .deploy(ShrinkWrap.create(WebArchive.class, "startup.war").addClass(StartupSender.class));
         client.awaitReady(TIMEOUT);
         endIdleThreadsAfterTheNextReload();
     }
@@ -103,7 +104,10 @@ class RestartIT {
     void aStartupBeanWaitsForTheBrokerAndItsDefinitionsAtAReload() throws IOException {
         client.deleteQueue(QUEUE);
 
-        ServerManager.builder().client(server.management().client()).standalone().executeReload();
+        ServerManager.builder()
+                .client(server.management().client())
+                .standalone()
+                .executeReload();
 
         Awaitility.await()
                 .atMost(TIMEOUT)

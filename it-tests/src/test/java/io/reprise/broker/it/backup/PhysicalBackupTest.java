@@ -33,7 +33,8 @@ class PhysicalBackupTest {
         BackupLedger.Moment before;
         BackupLedger.Moment after;
         long origin;
-        try (EmbeddedMariaDb server = EmbeddedMariaDb.start(MariaDbSettings.kept(original).with(SMALL_REDO_LOG));
+        try (EmbeddedMariaDb server =
+                        EmbeddedMariaDb.start(MariaDbSettings.kept(original).with(SMALL_REDO_LOG));
                 EmbeddedBroker broker = BackupTest.start(server, EmbeddedMariaDb.DATABASE)) {
             BackupTest.configure(broker);
             origin = broker.administration().vpn().origin();
@@ -49,7 +50,8 @@ class PhysicalBackupTest {
             }
         }
 
-        try (EmbeddedMariaDb server = EmbeddedMariaDb.start(MariaDbSettings.kept(copy).with(SMALL_REDO_LOG))) {
+        try (EmbeddedMariaDb server =
+                EmbeddedMariaDb.start(MariaDbSettings.kept(copy).with(SMALL_REDO_LOG))) {
             mint(server);
             try (EmbeddedBroker restored = BackupTest.start(server, EmbeddedMariaDb.DATABASE)) {
                 assertThat(restored.administration().vpn().origin()).isNotEqualTo(origin);

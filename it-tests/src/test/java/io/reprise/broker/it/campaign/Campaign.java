@@ -91,8 +91,7 @@ public final class Campaign {
 
     /** One more row of the table of results. */
     public static void result(String what, int rounds, String seed, String outcome) {
-        String row = "| " + what + " | " + rounds + " | " + seed + " | "
-                + outcome + " |";
+        String row = "| " + what + " | " + rounds + " | " + seed + " | " + outcome + " |";
         say(row);
         try {
             Files.createDirectories(RESULTS.getParent());

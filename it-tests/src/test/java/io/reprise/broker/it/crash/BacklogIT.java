@@ -50,9 +50,9 @@ class BacklogIT {
 
         long openMillis = HeapProcess.figure(output, BacklogProcess.OPEN_MILLIS);
         if (Campaign.assertsTimes()) {
-        assertThat(openMillis)
-                .as("milliseconds to open %d messages after a kill", count)
-                .isLessThan(OPEN_LIMIT_MILLIS);
+            assertThat(openMillis)
+                    .as("milliseconds to open %d messages after a kill", count)
+                    .isLessThan(OPEN_LIMIT_MILLIS);
         }
         Campaign.result(
                 "backlog of " + count + ", " + HEAP_MB + " MB of heap",

@@ -79,9 +79,9 @@ final class CountCheck {
         messages.values().forEach(this::check);
         assertThat(faults).as("counts that are not what beans saw").isEmpty();
         if (Campaign.assertsTimes()) {
-        assertThat(oldestMissedMillis)
-                .as("milliseconds that a delivery had lasted whose count a kill missed")
-                .isLessThanOrEqualTo(MARK_LIMIT_MILLIS);
+            assertThat(oldestMissedMillis)
+                    .as("milliseconds that a delivery had lasted whose count a kill missed")
+                    .isLessThanOrEqualTo(MARK_LIMIT_MILLIS);
         }
         assertThat(unseen)
                 .as("deliveries on their way to their beans when a process ended")

@@ -21,19 +21,19 @@ class ReplayLogIT {
     @Test
     void startsAnywhereAndReplaysAllInOrderThenGoesOnLive() throws Exception {
         TestSchema database = TestSchema.create();
-            run("fill", database);
+        run("fill", database);
 
-            List<String> output = run("replay", database);
+        List<String> output = run("replay", database);
 
-            if (Campaign.assertsTimes()) {
-        assertThat(HeapProcess.figure(output, LogProcess.TIME_START_MEDIAN_MICROS))
+        if (Campaign.assertsTimes()) {
+            assertThat(HeapProcess.figure(output, LogProcess.TIME_START_MEDIAN_MICROS))
                     .as("microseconds to start from a time")
                     .isLessThan(START_LIMIT_MICROS);
             assertThat(HeapProcess.figure(output, LogProcess.ID_START_MEDIAN_MICROS))
                     .as("microseconds to start after a message")
                     .isLessThan(START_LIMIT_MICROS);
         }
-            Campaign.result("replay of a log of " + count + ", " + HEAP_MB + " MB of heap", 1, "", outcome(output));
+        Campaign.result("replay of a log of " + count + ", " + HEAP_MB + " MB of heap", 1, "", outcome(output));
     }
 
     private static String outcome(List<String> output) {

@@ -91,7 +91,8 @@ class PageExamplesIT extends ManagementSuite {
 
         runPage("README.md");
 
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(Api.depth("audit")).isEqualTo(2));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(Api.depth("audit")).isEqualTo(2));
     }
 
     @Test

@@ -15,7 +15,8 @@ import java.util.List;
 
 /** Calls one scenario servlet on this JVM's {@link ShippedServer}. */
 public final class ApplicationClient {
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final String path;
 
     public ApplicationClient(String path) {
@@ -29,10 +30,11 @@ public final class ApplicationClient {
 
     /** Waits until the received texts that start with the prefix are exactly those with the given suffixes. */
     public void awaitReceived(String prefix, String... suffixes) {
-        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(call("GET", ""))
-                .filteredOn(text -> text.startsWith(prefix))
-                .map(text -> text.substring(prefix.length()).strip())
-                .containsExactlyInAnyOrder(suffixes));
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(call("GET", ""))
+                        .filteredOn(text -> text.startsWith(prefix))
+                        .map(text -> text.substring(prefix.length()).strip())
+                        .containsExactlyInAnyOrder(suffixes));
     }
 
     private List<String> call(String method, String query) throws IOException, InterruptedException {

@@ -26,7 +26,13 @@ public final class Archives {
     private Archives() {}
 
     public static WebArchive annotations() {
-        return war("annotations", GreetingServlet.class, GreetingBean.class, NewsBean.class, RequestServlet.class, ReplyBean.class);
+        return war(
+                "annotations",
+                GreetingServlet.class,
+                GreetingBean.class,
+                NewsBean.class,
+                RequestServlet.class,
+                ReplyBean.class);
     }
 
     static WebArchive descriptors() {

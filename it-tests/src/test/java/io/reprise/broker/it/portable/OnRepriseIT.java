@@ -28,7 +28,9 @@ import org.junit.jupiter.api.Test;
 class OnRepriseIT extends PortableApplications {
     private static final int RELOADS = 50;
     private static final Duration ALARM_TIMEOUT = Duration.ofSeconds(30);
-    private static final String[] BRIDGE = {"-Dreprise.bridge.name=parcels", "-Dreprise.bridge.queue=java:/queue/parcels"};
+    private static final String[] BRIDGE = {
+        "-Dreprise.bridge.name=parcels", "-Dreprise.bridge.queue=java:/queue/parcels"
+    };
 
     @SuppressWarnings("NullAway.Init")
     private static Installation installation;
@@ -82,8 +84,10 @@ class OnRepriseIT extends PortableApplications {
         try {
             application.run(String.join(",", backlog));
             assertThat(ShippedServer.artemisCounter("Parcels", "message-count")).isEqualTo(backlog.length);
-            await().atMost(ALARM_TIMEOUT).untilAsserted(() -> assertThat(splitAlarms())
-                    .anySatisfy(detail -> assertThat(detail).contains("@JMSConnectionFactoryDefinition", "factory.war")));
+            await().atMost(ALARM_TIMEOUT)
+                    .untilAsserted(() -> assertThat(splitAlarms())
+                            .anySatisfy(detail ->
+                                    assertThat(detail).contains("@JMSConnectionFactoryDefinition", "factory.war")));
 
             installation.online("reprise-bridge.cli", BRIDGE).assertSuccess();
 
@@ -94,7 +98,8 @@ class OnRepriseIT extends PortableApplications {
         } finally {
             deployer.undeploy("factory");
         }
-        await().atMost(ALARM_TIMEOUT).untilAsserted(() -> assertThat(splitAlarms()).isEmpty());
+        await().atMost(ALARM_TIMEOUT)
+                .untilAsserted(() -> assertThat(splitAlarms()).isEmpty());
     }
 
     private static List<String> splitAlarms() {

@@ -67,8 +67,8 @@ abstract class PortableApplications {
         controller.start(CONTAINER);
         try (ServerManagement management = ShippedServer.management()) {
             serverStarted(management);
-            ModelNode add = Operations.createAddOperation(
-                    Operations.createAddress("subsystem", "messaging-activemq", "server", "default", "jms-queue", "jobs"));
+            ModelNode add = Operations.createAddOperation(Operations.createAddress(
+                    "subsystem", "messaging-activemq", "server", "default", "jms-queue", "jobs"));
             add.get("entries").add("java:/jms/queue/jobs");
             management.call(add);
         }

@@ -11,8 +11,14 @@ import jakarta.servlet.annotation.WebServlet;
 import java.io.PrintWriter;
 
 /** Sends through a factory definition that was changed as docs/migrating.md describes. */
-@JMSConnectionFactoryDefinition(name = "java:app/jms/factory", resourceAdapter = "broker-ear.ear#broker-rar.rar", properties = "connectionMode=managed")
-@JMSDestinationDefinition(name = "java:/queue/parcels", interfaceName = "jakarta.jms.Queue", destinationName = "Letters")
+@JMSConnectionFactoryDefinition(
+        name = "java:app/jms/factory",
+        resourceAdapter = "broker-ear.ear#broker-rar.rar",
+        properties = "connectionMode=managed")
+@JMSDestinationDefinition(
+        name = "java:/queue/parcels",
+        interfaceName = "jakarta.jms.Queue",
+        destinationName = "Letters")
 @WebServlet("/send")
 public class RepriseFactoryServlet extends ScenarioServlet {
     private static final long serialVersionUID = 1L;

@@ -25,7 +25,8 @@ final class HttpApi {
         HttpApi api = new HttpApi(document);
         api.forEach(
                 document.path("paths"),
-                (path, item) -> api.forEach(item, (method, operation) -> api.operation(method + " " + path, operation)));
+                (path, item) ->
+                        api.forEach(item, (method, operation) -> api.operation(method + " " + path, operation)));
         return api.lines;
     }
 
@@ -34,7 +35,8 @@ final class HttpApi {
         lines.add(id + " " + route);
         for (JsonNode reference : operation.path("parameters")) {
             JsonNode parameter = resolve(reference);
-            String name = parameter.path("in").asText() + " " + parameter.path("name").asText();
+            String name =
+                    parameter.path("in").asText() + " " + parameter.path("name").asText();
             schema(id + " " + name, parameter.path("schema"));
         }
         content(id + " request", resolve(operation.path("requestBody")));

@@ -85,9 +85,11 @@ final class JavaApi {
             signatures.add(" extensible");
         }
         visible(type.getDeclaredConstructors()).forEach(each -> signatures.add(" new" + parameters(each)));
-        hierarchy(type).filter(each -> each != type && isVisible(each.getModifiers()))
+        hierarchy(type)
+                .filter(each -> each != type && isVisible(each.getModifiers()))
                 .forEach(each -> signatures.add(" extends " + each.getName()));
-        hierarchy(type).filter(each -> OWN_TYPE.matcher(each.getName()).matches())
+        hierarchy(type)
+                .filter(each -> OWN_TYPE.matcher(each.getName()).matches())
                 .forEach(each -> addMembers(each, signatures));
         Stream.of(type.getMethods())
                 .filter(each -> extensible && Modifier.isAbstract(each.getModifiers()))
@@ -105,7 +107,8 @@ final class JavaApi {
     }
 
     private static Stream<Class<?>> hierarchy(Class<?> type) {
-        Stream<Class<?>> parents = Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
+        Stream<Class<?>> parents =
+                Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
         return Stream.concat(Stream.of(type), parents.flatMap(JavaApi::hierarchy));
     }
 

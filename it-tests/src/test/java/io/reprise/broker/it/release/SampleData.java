@@ -46,7 +46,8 @@ import org.awaitility.Awaitility;
 final class SampleData {
     static final String SECOND_VPN = "second";
     static final BranchId BRANCH = new BranchId(7, new byte[] {1, 2, 3}, new byte[] {4});
-    static final long DELIVERY_TIME_MILLIS = Instant.parse("2200-01-01T00:00:00Z").toEpochMilli();
+    static final long DELIVERY_TIME_MILLIS =
+            Instant.parse("2200-01-01T00:00:00Z").toEpochMilli();
 
     /** More than the 1,000 messages that a replay copies ahead, so the replay stays in the middle of the log. */
     static final int LOGGED = 1_100;
@@ -155,7 +156,10 @@ final class SampleData {
         createQueue("xa", DEFAULTS);
         publish(message("xa/1", "request"));
         Message reply = message("xa/2", "reply").build();
-        receive("xa", 1, delivery -> vpn.prepare(BRANCH, WorkUnit.acknowledging(delivery).publish(reply)));
+        receive(
+                "xa",
+                1,
+                delivery -> vpn.prepare(BRANCH, WorkUnit.acknowledging(delivery).publish(reply)));
     }
 
     private void runningReplay() {

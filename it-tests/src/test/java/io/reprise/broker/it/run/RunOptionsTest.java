@@ -31,7 +31,8 @@ class RunOptionsTest {
         given.setProperty("run.exit", "true");
         given.setProperty("run.jvm.args", "-Da=1  -Db=2");
 
-        assertThat(RunOptions.of(given)).isEqualTo(new RunOptions(Path.of("/srv/reprise"), 0, 9990, 3307, 1024, true, "-Da=1  -Db=2"));
+        assertThat(RunOptions.of(given))
+                .isEqualTo(new RunOptions(Path.of("/srv/reprise"), 0, 9990, 3307, 1024, true, "-Da=1  -Db=2"));
         assertThat(RunOptions.of(given).serverOptions()).containsExactly("-Xmx1024m", "-Da=1", "-Db=2");
     }
 

@@ -66,7 +66,9 @@ class RunRepriseIT {
         assertThat(output)
                 .anyMatch(line -> line.matches("replayed to the late joiner +1707 +1707"))
                 .anyMatch(line -> line.matches("replayed to the corrected queue +39 +39"))
-                .contains("  /Stocks/NYSE/IBM  SNAPSHOT Feb 1 2010: 127.16", "  /Stocks/NYSE/IBM  UPDATE Mar 1 2010: 125.55")
+                .contains(
+                        "  /Stocks/NYSE/IBM  SNAPSHOT Feb 1 2010: 127.16",
+                        "  /Stocks/NYSE/IBM  UPDATE Mar 1 2010: 125.55")
                 .anyMatch(line -> line.matches("snapshots received by a late subscriber +5 +5"))
                 .anyMatch(line -> line.matches("shares with a retained last price +5 +5"));
     }

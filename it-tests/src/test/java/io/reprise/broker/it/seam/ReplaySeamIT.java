@@ -74,7 +74,9 @@ class ReplaySeamIT {
 
     @Deployment(testable = false)
     static WebArchive archive() {
-        return ShrinkWrap.create(WebArchive.class, "seam.war").addClasses(SeamAllBean.class, SeamOddBean.class, SeamSomeBean.class, SeamRecord.class, SeamServlet.class);
+        return ShrinkWrap.create(WebArchive.class, "seam.war")
+                .addClasses(
+                        SeamAllBean.class, SeamOddBean.class, SeamSomeBean.class, SeamRecord.class, SeamServlet.class);
     }
 
     @BeforeAll

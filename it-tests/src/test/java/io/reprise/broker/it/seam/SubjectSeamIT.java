@@ -71,7 +71,8 @@ class SubjectSeamIT {
         root = SharedBroker.httpUri().resolve("/reprise/rest/");
         authorization = "Basic "
                 + Base64.getEncoder()
-                        .encodeToString((SuiteUsers.SUITE.name() + ":" + SuiteUsers.SUITE.password()).getBytes(StandardCharsets.UTF_8));
+                        .encodeToString((SuiteUsers.SUITE.name() + ":" + SuiteUsers.SUITE.password())
+                                .getBytes(StandardCharsets.UTF_8));
     }
 
     @Test

@@ -42,7 +42,13 @@ public final class Installation {
         properties.setProperty("reprise.db.url", schema.jdbcUrl() + "?" + ServerSettings.JDBC_OPTIONS);
         properties.setProperty("reprise.db.user", schema.user());
         properties.setProperty("reprise.db.password", schema.password());
-        properties.setProperty("reprise.db.driver", org.mariadb.jdbc.Driver.class.getProtectionDomain().getCodeSource().getLocation().getPath());
+        properties.setProperty(
+                "reprise.db.driver",
+                org.mariadb.jdbc.Driver.class
+                        .getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .getPath());
     }
 
     /** A client for the user of {@link #addUser}. */
@@ -75,7 +81,8 @@ public final class Installation {
     }
 
     public void addUser() {
-        server.run(scripts, "add-user.sh", "-a", "-u", USER, "-p", PASSWORD, "-g", "reprise-admin,reprise-client").assertSuccess();
+        server.run(scripts, "add-user.sh", "-a", "-u", USER, "-p", PASSWORD, "-g", "reprise-admin,reprise-client")
+                .assertSuccess();
     }
 
     /** Runs a script on the stopped server. */
@@ -85,7 +92,8 @@ public final class Installation {
 
     /** Runs a script on the running server. */
     public Ended online(String script, String... options) throws IOException {
-        Stream<String> connect = Stream.of("--connect", "--timeout=60000", "--controller=127.0.0.1:" + ShippedServer.MANAGEMENT_PORT);
+        Stream<String> connect =
+                Stream.of("--connect", "--timeout=60000", "--controller=127.0.0.1:" + ShippedServer.MANAGEMENT_PORT);
         return run(script, Stream.concat(connect, Stream.of(options)));
     }
 
@@ -93,7 +101,9 @@ public final class Installation {
         try (var file = Files.newOutputStream(scripts.resolve("reprise.properties"))) {
             properties.store(file, null);
         }
-        Stream<String> common = Stream.of("--file=" + script, "--properties=reprise.properties", "--resolve-parameter-values");
-        return server.run(scripts, "jboss-cli.sh", Stream.concat(options, common).toArray(String[]::new));
+        Stream<String> common =
+                Stream.of("--file=" + script, "--properties=reprise.properties", "--resolve-parameter-values");
+        return server.run(
+                scripts, "jboss-cli.sh", Stream.concat(options, common).toArray(String[]::new));
     }
 }

@@ -125,7 +125,8 @@ class SetupScriptIT {
 
         assertThat(health("Bearer " + tokens.token("bob", "reprise-monitor"))).isEqualTo(200);
         assertThat(health("Bearer " + tokens.token("bob", "somebody"))).isEqualTo(403);
-        assertThat(health("Bearer " + Tokens.withNewKey().token("bob", "reprise-monitor"))).isEqualTo(401);
+        assertThat(health("Bearer " + Tokens.withNewKey().token("bob", "reprise-monitor")))
+                .isEqualTo(401);
         assertThat(health(Installation.AUTHORIZATION)).isEqualTo(200);
     }
 

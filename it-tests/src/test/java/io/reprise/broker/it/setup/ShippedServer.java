@@ -34,7 +34,8 @@ public final class ShippedServer implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final List<Integer> PORTS = List.of(8080, 8443, 9990, 3528, 3529);
 
-    public static final Path HOME = Path.of("target", "it", "shipped-" + ProcessHandle.current().pid()).toAbsolutePath();
+    public static final Path HOME =
+            Path.of("target", "it", "shipped-" + ProcessHandle.current().pid()).toAbsolutePath();
     public static final int PORT_OFFSET = freeOffset();
     public static final int MANAGEMENT_PORT = 9990 + PORT_OFFSET;
     public static final URI HTTP_URI = URI.create("http://127.0.0.1:" + (8080 + PORT_OFFSET));
@@ -86,7 +87,8 @@ public final class ShippedServer implements AutoCloseable {
     }
 
     private static long completedStarts() throws IOException {
-        try (Stream<String> lines = Files.lines(HOME.resolve("standalone/log/server.log"), StandardCharsets.ISO_8859_1)) {
+        try (Stream<String> lines =
+                Files.lines(HOME.resolve("standalone/log/server.log"), StandardCharsets.ISO_8859_1)) {
             return lines.filter(ShippedServer::reportsStart).count();
         }
     }
@@ -100,7 +102,9 @@ public final class ShippedServer implements AutoCloseable {
         ModelNode address = Operations.createAddress(
                 "subsystem", "messaging-activemq", "server", "default", "runtime-queue", "jms.queue." + queue);
         try (ServerManagement management = management()) {
-            return management.call(Operations.createReadAttributeOperation(address, attribute)).asLong();
+            return management
+                    .call(Operations.createReadAttributeOperation(address, attribute))
+                    .asLong();
         }
     }
 
@@ -150,7 +154,13 @@ public final class ShippedServer implements AutoCloseable {
     }
 
     private Map<String, String> environment() {
-        return Map.of("JBOSS_HOME", HOME.toString(), "LAUNCH_JBOSS_IN_BACKGROUND", "1", "JAVA_OPTS", String.join(" ", JavaProcess.serverOptions()) + " -Djava.net.preferIPv4Stack=true");
+        return Map.of(
+                "JBOSS_HOME",
+                HOME.toString(),
+                "LAUNCH_JBOSS_IN_BACKGROUND",
+                "1",
+                "JAVA_OPTS",
+                String.join(" ", JavaProcess.serverOptions()) + " -Djava.net.preferIPv4Stack=true");
     }
 
     private Map<String, String> environment(String databasePassword) {

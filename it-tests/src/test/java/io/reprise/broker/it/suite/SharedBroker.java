@@ -80,8 +80,8 @@ public class SharedBroker implements ServerSetupTask {
 
     /** Arquillian discards the console output, and tests need to read the log. */
     private static void logToFile() {
-        ModelNode handler = Operations.createAddOperation(
-                Operations.createAddress("subsystem", "logging", "file-handler", "FILE"));
+        ModelNode handler =
+                Operations.createAddOperation(Operations.createAddress("subsystem", "logging", "file-handler", "FILE"));
         handler.get("file", "path").set(log().toString());
         handler.get("named-formatter").set("PATTERN");
         handler.get("encoding").set("UTF-8");

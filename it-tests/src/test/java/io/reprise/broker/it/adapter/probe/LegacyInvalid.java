@@ -6,9 +6,11 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
 /** Cannot be activated. */
-@MessageDriven(activationConfig = {
-        @ActivationConfigProperty(propertyName = "destination", propertyValue = "work"),
-        @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "many")})
+@MessageDriven(
+        activationConfig = {
+            @ActivationConfigProperty(propertyName = "destination", propertyValue = "work"),
+            @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "many")
+        })
 public class LegacyInvalid implements MessageListener {
     @Override
     public void onMessage(Message message) {

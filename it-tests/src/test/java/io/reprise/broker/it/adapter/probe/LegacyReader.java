@@ -6,9 +6,11 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
 /** Asks for Artemis by its factory. */
-@MessageDriven(activationConfig = {
-        @ActivationConfigProperty(propertyName = "destinationLookup", propertyValue = "java:app/jms/News"),
-        @ActivationConfigProperty(propertyName = "connectionFactoryLookup", propertyValue = "java:/JmsXA")})
+@MessageDriven(
+        activationConfig = {
+            @ActivationConfigProperty(propertyName = "destinationLookup", propertyValue = "java:app/jms/News"),
+            @ActivationConfigProperty(propertyName = "connectionFactoryLookup", propertyValue = "java:/JmsXA")
+        })
 public class LegacyReader implements MessageListener {
     @Override
     public void onMessage(Message message) {

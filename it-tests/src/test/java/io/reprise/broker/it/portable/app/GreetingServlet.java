@@ -10,7 +10,10 @@ import jakarta.servlet.annotation.WebServlet;
 import java.io.PrintWriter;
 
 /** Sends to a queue and a topic that annotations define. */
-@JMSDestinationDefinition(name = "java:/queue/greetings", interfaceName = "jakarta.jms.Queue", destinationName = "Greetings")
+@JMSDestinationDefinition(
+        name = "java:/queue/greetings",
+        interfaceName = "jakarta.jms.Queue",
+        destinationName = "Greetings")
 @JMSDestinationDefinition(name = "java:app/topic/news", interfaceName = "jakarta.jms.Topic")
 @WebServlet("/greet")
 public class GreetingServlet extends ScenarioServlet {

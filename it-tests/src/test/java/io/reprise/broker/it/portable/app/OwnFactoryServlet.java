@@ -11,7 +11,10 @@ import java.io.PrintWriter;
 
 /** Sends through a connection factory that the application defines. */
 @JMSConnectionFactoryDefinition(name = "java:app/jms/factory", properties = "connectors=in-vm")
-@JMSDestinationDefinition(name = "java:/queue/parcels", interfaceName = "jakarta.jms.Queue", destinationName = "Parcels")
+@JMSDestinationDefinition(
+        name = "java:/queue/parcels",
+        interfaceName = "jakarta.jms.Queue",
+        destinationName = "Parcels")
 @WebServlet("/send")
 public class OwnFactoryServlet extends ScenarioServlet {
     private static final long serialVersionUID = 1L;

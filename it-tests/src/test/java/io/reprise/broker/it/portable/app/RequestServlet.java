@@ -12,8 +12,14 @@ import jakarta.servlet.annotation.WebServlet;
 import java.io.PrintWriter;
 
 /** Two requesters wait at once, on a shared reply queue or, for the text "temporary", on temporary queues. */
-@JMSDestinationDefinition(name = "java:global/jms/replies", interfaceName = "jakarta.jms.Queue", destinationName = "Replies")
-@JMSDestinationDefinition(name = "java:global/jms/requests", interfaceName = "jakarta.jms.Queue", destinationName = "Requests")
+@JMSDestinationDefinition(
+        name = "java:global/jms/replies",
+        interfaceName = "jakarta.jms.Queue",
+        destinationName = "Replies")
+@JMSDestinationDefinition(
+        name = "java:global/jms/requests",
+        interfaceName = "jakarta.jms.Queue",
+        destinationName = "Requests")
 @WebServlet("/request")
 public class RequestServlet extends ScenarioServlet {
     private static final long serialVersionUID = 1L;

@@ -15,7 +15,10 @@ import org.springframework.jms.listener.SessionAwareMessageListener;
 import org.springframework.jms.listener.SimpleMessageListenerContainer;
 
 /** A template on a caching factory feeds a polling container, which forwards in a local transaction to an asynchronous one. */
-@JMSDestinationDefinition(name = "java:/queue/results", interfaceName = "jakarta.jms.Queue", destinationName = "Results")
+@JMSDestinationDefinition(
+        name = "java:/queue/results",
+        interfaceName = "jakarta.jms.Queue",
+        destinationName = "Results")
 @WebServlet(urlPatterns = "/job", loadOnStartup = 1)
 public class SpringServlet extends ScenarioServlet {
     private static final long serialVersionUID = 1L;
@@ -37,11 +40,17 @@ public class SpringServlet extends ScenarioServlet {
     public void init() {
         caching.setTargetConnectionFactory(factory);
         workers.setSessionTransacted(true);
-        start(workers, jobs, (message, session) -> new JmsTemplate(caching).convertAndSend(results, message.getText() + " done"));
+        start(
+                workers,
+                jobs,
+                (message, session) -> new JmsTemplate(caching).convertAndSend(results, message.getText() + " done"));
         start(collector, results, (message, session) -> Received.add(message.getText()));
     }
 
-    private void start(AbstractMessageListenerContainer container, Queue queue, SessionAwareMessageListener<TextMessage> listener) {
+    private void start(
+            AbstractMessageListenerContainer container,
+            Queue queue,
+            SessionAwareMessageListener<TextMessage> listener) {
         container.setConnectionFactory(caching);
         container.setDestination(queue);
         container.setConcurrency("2-2");
