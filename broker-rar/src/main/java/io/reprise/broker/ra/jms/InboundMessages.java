@@ -2,12 +2,7 @@ package io.reprise.broker.ra.jms;
 
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.message.Message;
-import org.apache.qpid.jms.message.JmsBytesMessage;
-import org.apache.qpid.jms.message.JmsMapMessage;
 import org.apache.qpid.jms.message.JmsMessage;
-import org.apache.qpid.jms.message.JmsObjectMessage;
-import org.apache.qpid.jms.message.JmsStreamMessage;
-import org.apache.qpid.jms.message.JmsTextMessage;
 
 /**
  * Deliveries as Jakarta Messaging messages: what listeners, message-driven beans and receivers see. Bodies and properties are decoded
@@ -31,12 +26,12 @@ public final class InboundMessages {
         MessageProperties properties = new MessageProperties(stored.properties(), new ReceivedFacts(delivery));
         byte[] body = stored.body();
         return switch (stored.bodyKind()) {
-            case NONE -> new JmsMessage(new MessageFacade(headers, properties));
-            case TEXT -> new JmsTextMessage(new TextBody(headers, properties, hasText(stored) ? body : null));
-            case BYTES -> new JmsBytesMessage(new BytesBody(headers, properties, body));
-            case MAP -> new JmsMapMessage(new MapBody(headers, properties, body));
-            case STREAM -> new JmsStreamMessage(new StreamBody(headers, properties, body));
-            case OBJECT -> new JmsObjectMessage(new ObjectBody(headers, properties, body, allowList));
+            case NONE -> new ClientMessages.Empty(new MessageFacade(headers, properties));
+            case TEXT -> new ClientMessages.OfText(new TextBody(headers, properties, hasText(stored) ? body : null));
+            case BYTES -> new ClientMessages.OfBytes(new BytesBody(headers, properties, body));
+            case MAP -> new ClientMessages.OfMap(new MapBody(headers, properties, body));
+            case STREAM -> new ClientMessages.OfStream(new StreamBody(headers, properties, body));
+            case OBJECT -> new ClientMessages.OfObject(new ObjectBody(headers, properties, body, allowList));
         };
     }
 

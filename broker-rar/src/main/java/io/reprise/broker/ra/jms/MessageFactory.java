@@ -21,14 +21,14 @@ final class MessageFactory implements JmsMessageFactory {
 
     @Override
     public JmsMessage createMessage() {
-        return new JmsMessage(new MessageFacade(new MessageHeaders(), new MessageProperties()));
+        return new ClientMessages.Empty(new MessageFacade(new MessageHeaders(), new MessageProperties()));
     }
 
     @Override
     public JmsTextMessage createTextMessage(@Nullable String payload) {
         TextBody body = new TextBody();
         body.setText(payload);
-        return new JmsTextMessage(body);
+        return new ClientMessages.OfText(body);
     }
 
     @Override
@@ -38,17 +38,17 @@ final class MessageFactory implements JmsMessageFactory {
 
     @Override
     public JmsBytesMessage createBytesMessage() {
-        return new JmsBytesMessage(new BytesBody());
+        return new ClientMessages.OfBytes(new BytesBody());
     }
 
     @Override
     public JmsMapMessage createMapMessage() {
-        return new JmsMapMessage(new MapBody());
+        return new ClientMessages.OfMap(new MapBody());
     }
 
     @Override
     public JmsStreamMessage createStreamMessage() {
-        return new JmsStreamMessage(new StreamBody());
+        return new ClientMessages.OfStream(new StreamBody());
     }
 
     @Override
@@ -62,6 +62,6 @@ final class MessageFactory implements JmsMessageFactory {
 
     @Override
     public JmsObjectMessage createObjectMessage() {
-        return new JmsObjectMessage(new ObjectBody(allowList));
+        return new ClientMessages.OfObject(new ObjectBody(allowList));
     }
 }
