@@ -498,7 +498,7 @@
                 <configuration>
                   <target>
                     <java classname="io.reprise.broker.it.bench.BrokerBenchmark" classpathref="maven.test.classpath"
-                          fork="true" failonerror="true" dir="${session.executionRootDirectory}">
+                          fork="true" failonerror="true" dir="${project.basedir}/..">
                       <syspropertyset>
                         <propertyref prefix="bench."/>
                         <propertyref prefix="reprise."/>
