@@ -94,6 +94,8 @@ class OnRepriseIT extends PortableApplications {
             application.awaitReceived("", backlog);
             sendAndExpect("/factory/send", "");
             await().until(() -> ShippedServer.artemisCounter("Parcels", "message-count") == 0);
+            ShippedServer.reload();
+            sendAndExpect("/factory/send", "");
             installation.online("reprise-bridge-undo.cli", BRIDGE).assertSuccess();
         } finally {
             deployer.undeploy("factory");
