@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * @param properties user properties: Boolean, Byte, Short, Integer, Long, Float, Double, String; insertion order kept
  * @param bodyKind how to read {@code body}
  * @param body the body's bytes, empty if none
+ * @param qos the highest MQTT quality of service at which it is delivered: that of an MQTT publisher, otherwise {@link #MAX_QOS}
+ * @param origin identifies the publishing client, so that its no-local subscriptions can skip the message
+ * @param envelope what only the publisher's protocol can represent
  */
 public record Message(
         TopicName topic,
@@ -46,13 +49,19 @@ public record Message(
         @Nullable PublisherStamp publisher,
         Map<String, Object> properties,
         BodyKind bodyKind,
-        byte[] body) {
+        byte[] body,
+        int qos,
+        @Nullable String origin,
+        @Nullable Envelope envelope) {
 
     /** The priority of a message that names none. */
     public static final int DEFAULT_PRIORITY = 4;
 
     /** The highest priority; larger ones are clamped to it. */
     public static final int MAX_PRIORITY = 9;
+
+    /** Exactly once. */
+    public static final int MAX_QOS = 2;
 
     public Message {
         Objects.requireNonNull(topic);
@@ -63,12 +72,59 @@ public record Message(
         if (priority < 0 || priority > MAX_PRIORITY) {
             throw new IllegalArgumentException("priority " + priority + ", allowed 0-9");
         }
+        if (qos < 0 || qos > MAX_QOS) {
+            throw new IllegalArgumentException("qos " + qos + ", allowed 0-2");
+        }
         if (ttlMillis < 0) {
             throw new IllegalArgumentException("ttlMillis " + ttlMillis + ", allowed 0 and more");
         }
         if (deliveryTimeMillis < 0) {
             throw new IllegalArgumentException("deliveryTimeMillis " + deliveryTimeMillis + ", allowed 0 and more");
         }
+    }
+
+    /** A message without protocol-specific fields. */
+    public Message(
+            TopicName topic,
+            DeliveryMode deliveryMode,
+            int priority,
+            long ttlMillis,
+            long deliveryTimeMillis,
+            boolean dmqEligible,
+            boolean retained,
+            @Nullable String messageId,
+            long senderTimestampMillis,
+            @Nullable String correlationId,
+            @Nullable TopicName replyTo,
+            @Nullable String type,
+            @Nullable String contentType,
+            @Nullable String closure,
+            @Nullable PublisherStamp publisher,
+            Map<String, Object> properties,
+            BodyKind bodyKind,
+            byte[] body) {
+        this(
+                topic,
+                deliveryMode,
+                priority,
+                ttlMillis,
+                deliveryTimeMillis,
+                dmqEligible,
+                retained,
+                messageId,
+                senderTimestampMillis,
+                correlationId,
+                replyTo,
+                type,
+                contentType,
+                closure,
+                publisher,
+                properties,
+                bodyKind,
+                body,
+                MAX_QOS,
+                null,
+                null);
     }
 
     /** A builder for a persistent message to {@code topic} with default priority and no body. */
@@ -107,15 +163,20 @@ public record Message(
                 stamp,
                 properties,
                 bodyKind,
-                body);
+                body,
+                qos,
+                origin,
+                envelope);
     }
 
     /**
-     * What quotas count [spec 1.4]: body + properties + topic, in bytes. Strings count as their UTF-8 length at three bytes a
+     * What quotas count [spec 1.4]: body + properties + topic + origin + envelope, in bytes. Strings count as their UTF-8 length at three bytes a
      * character at most, other values as their width.
      */
     public int sizeBytes() {
         int size = body.length + topic.utf8Length();
+        size += origin == null ? 0 : origin.length();
+        size += envelope == null ? 0 : envelope.bytes().length;
         for (Map.Entry<String, Object> property : properties.entrySet()) {
             size += property.getKey().length() + TypedValues.widthBytes(property.getValue());
         }

@@ -27,6 +27,9 @@ public final class MessageBuilder {
     private Map<String, Object> properties = Map.of();
     private BodyKind bodyKind = BodyKind.NONE;
     private byte[] body = NO_BYTES;
+    private int qos = Message.MAX_QOS;
+    private @Nullable String origin;
+    private @Nullable Envelope envelope;
 
     MessageBuilder(TopicName topic) {
         this.topic = topic;
@@ -135,6 +138,21 @@ public final class MessageBuilder {
         return this;
     }
 
+    public MessageBuilder qos(int value) {
+        qos = value;
+        return this;
+    }
+
+    public MessageBuilder origin(@Nullable String value) {
+        origin = value;
+        return this;
+    }
+
+    public MessageBuilder envelope(@Nullable Envelope value) {
+        envelope = value;
+        return this;
+    }
+
     public Message build() {
         return new Message(
                 topic,
@@ -154,6 +172,9 @@ public final class MessageBuilder {
                 publisher,
                 properties,
                 bodyKind,
-                body);
+                body,
+                qos,
+                origin,
+                envelope);
     }
 }

@@ -21,7 +21,10 @@ public final class MessageCodec {
     private static final int HAS_CLOSURE = 1 << 7;
     private static final int HAS_PUBLISHER = 1 << 8;
     private static final int HAS_DELIVERY_TIME = 1 << 9;
-    private static final int KNOWN_FLAGS = (1 << 10) - 1;
+    private static final int HAS_QOS = 1 << 10;
+    private static final int HAS_ORIGIN = 1 << 11;
+    private static final int HAS_ENVELOPE = 1 << 12;
+    private static final int KNOWN_FLAGS = (1 << 13) - 1;
 
     private MessageCodec() {}
 
@@ -48,6 +51,7 @@ public final class MessageCodec {
         if (message.deliveryTimeMillis() != 0) {
             out.writeVarLong(message.deliveryTimeMillis());
         }
+        writeProtocolFields(out, message);
         TypedValues.writeMap(out, message.properties());
         out.writeByte(message.bodyKind().code());
         out.writeBytes(message.body());
@@ -101,9 +105,31 @@ public final class MessageCodec {
         if ((flags & HAS_DELIVERY_TIME) != 0) {
             builder.deliveryTimeMillis(in.readVarLong());
         }
+        readProtocolFields(in, flags, builder);
         return builder.properties(nonNull(TypedValues.readMap(in)))
                 .body(BodyKind.ofCode(in.readByte()), in.readBytes())
                 .build();
+    }
+
+    private static void writeProtocolFields(WireWriter out, Message message) {
+        if (message.qos() != Message.MAX_QOS) {
+            out.writeByte(message.qos());
+        }
+        writeOptional(out, message.origin());
+        Envelope envelope = message.envelope();
+        if (envelope != null) {
+            out.writeByte(envelope.protocol().ordinal()).writeBytes(envelope.bytes());
+        }
+    }
+
+    private static void readProtocolFields(WireReader in, int flags, MessageBuilder builder) {
+        if ((flags & HAS_QOS) != 0) {
+            builder.qos(in.readByte());
+        }
+        builder.origin(readOptional(in, flags, HAS_ORIGIN));
+        if ((flags & HAS_ENVELOPE) != 0) {
+            builder.envelope(new Envelope(Envelope.Protocol.ofOrdinal(in.readByte()), in.readBytes()));
+        }
     }
 
     private static int flags(Message message) {
@@ -116,7 +142,10 @@ public final class MessageCodec {
                 | (message.contentType() != null ? HAS_CONTENT_TYPE : 0)
                 | (message.closure() != null ? HAS_CLOSURE : 0)
                 | (message.publisher() != null ? HAS_PUBLISHER : 0)
-                | (message.deliveryTimeMillis() != 0 ? HAS_DELIVERY_TIME : 0);
+                | (message.deliveryTimeMillis() != 0 ? HAS_DELIVERY_TIME : 0)
+                | (message.qos() != Message.MAX_QOS ? HAS_QOS : 0)
+                | (message.origin() != null ? HAS_ORIGIN : 0)
+                | (message.envelope() != null ? HAS_ENVELOPE : 0);
     }
 
     private static void writeOptional(WireWriter out, @Nullable String value) {

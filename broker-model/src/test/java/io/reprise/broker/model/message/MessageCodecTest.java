@@ -95,11 +95,22 @@ class MessageCodecTest {
     }
 
     @Test
+    void originAndEnvelopeCountForQuotas() {
+        Message message = Message.to(TopicName.of("a"))
+                .text("bc")
+                .origin("def")
+                .envelope(new Envelope(Envelope.Protocol.MQTT, new byte[4]))
+                .build();
+
+        assertThat(message.withDeliveryMode(DeliveryMode.DIRECT).sizeBytes()).isEqualTo(10);
+    }
+
+    @Test
     void refusesAFieldOfANewerBroker() {
         byte[] bytes = MessageCodec.encode(Message.to(TopicName.of("a"))
                 .publisher(new PublisherStamp("p", 1))
                 .build());
-        bytes[2] |= 1 << 3; // the flags' second byte: bit 10 is the first that has no meaning yet
+        bytes[2] |= 1 << 6; // the flags' second byte: bit 13 is the first that has no meaning yet
 
         assertThatThrownBy(() -> MessageCodec.decode(bytes))
                 .isInstanceOf(MalformedWireException.class)

@@ -96,7 +96,7 @@ final class Messages {
                         .retained(retained));
         return Combinators.combine(
                         header,
-                        optionalTexts().list().ofSize(5),
+                        optionalTexts().list().ofSize(7),
                         topics().injectNull(0.5),
                         publishers().injectNull(0.5),
                         properties(),
@@ -107,6 +107,14 @@ final class Messages {
                         .type(texts.get(2))
                         .contentType(texts.get(3))
                         .closure(texts.get(4))
+                        .qos(body.length % 3)
+                        .origin(texts.get(5))
+                        .envelope(
+                                texts.get(6) == null
+                                        ? null
+                                        : new Envelope(
+                                                Envelope.Protocol.values()[body.length % 2],
+                                                Utf8Text.encode(texts.get(6))))
                         .replyTo(replyTo)
                         .publisher(publisher)
                         .properties(properties)
