@@ -125,7 +125,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule hasNoCycles =
-            slices().matching("io.reprise.broker.web.(*)..").should().beFreeOfCycles();
+            slices().matching("io.reprise.broker.web.(**)").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule keepsResourcesApart = slices().matching(

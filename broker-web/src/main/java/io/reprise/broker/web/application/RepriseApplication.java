@@ -12,28 +12,26 @@ import io.reprise.broker.web.health.MetricsResource;
 import io.reprise.broker.web.live.ConsumeResource;
 import io.reprise.broker.web.live.ProduceResource;
 import io.reprise.broker.web.live.SnapshotResource;
-import io.reprise.broker.web.management.ActivationResource;
-import io.reprise.broker.web.management.AlarmResource;
-import io.reprise.broker.web.management.ClientResource;
-import io.reprise.broker.web.management.ConfigEndpoints;
-import io.reprise.broker.web.management.ConfigObjects;
-import io.reprise.broker.web.management.ConfigReplayLogs;
-import io.reprise.broker.web.management.ConfigVpns;
-import io.reprise.broker.web.management.DeliveryPointParts;
-import io.reprise.broker.web.management.EndpointActions;
-import io.reprise.broker.web.management.FlowResource;
-import io.reprise.broker.web.management.LoggedMessages;
-import io.reprise.broker.web.management.Messages;
-import io.reprise.broker.web.management.MonitorEndpoints;
-import io.reprise.broker.web.management.MonitorReplayLogs;
-import io.reprise.broker.web.management.MonitorVpns;
 import io.reprise.broker.web.management.NotBuilt;
-import io.reprise.broker.web.management.RejectionResource;
-import io.reprise.broker.web.management.ReplayActions;
-import io.reprise.broker.web.management.ReplayLogActions;
-import io.reprise.broker.web.management.ReplayLogFilters;
-import io.reprise.broker.web.management.Snapshots;
-import io.reprise.broker.web.management.Subscriptions;
+import io.reprise.broker.web.management.client.ActivationResource;
+import io.reprise.broker.web.management.client.ClientResource;
+import io.reprise.broker.web.management.client.FlowResource;
+import io.reprise.broker.web.management.client.RejectionResource;
+import io.reprise.broker.web.management.endpoint.MonitorEndpoints;
+import io.reprise.broker.web.management.message.EndpointActions;
+import io.reprise.broker.web.management.message.Messages;
+import io.reprise.broker.web.management.message.Snapshots;
+import io.reprise.broker.web.management.object.ConfigObjects;
+import io.reprise.broker.web.management.object.DeliveryPointParts;
+import io.reprise.broker.web.management.replay.LoggedMessages;
+import io.reprise.broker.web.management.replay.MonitorReplayLogs;
+import io.reprise.broker.web.management.replay.ReplayActions;
+import io.reprise.broker.web.management.replay.ReplayLogActions;
+import io.reprise.broker.web.management.spool.ConfigSpools;
+import io.reprise.broker.web.management.spool.Subscriptions;
+import io.reprise.broker.web.management.vpn.AlarmResource;
+import io.reprise.broker.web.management.vpn.ConfigVpns;
+import io.reprise.broker.web.management.vpn.MonitorVpns;
 import io.reprise.broker.web.messaging.PublishResource;
 import io.reprise.broker.web.openapi.OpenApiResource;
 import io.reprise.broker.web.receive.ConsumerResource;
@@ -62,14 +60,12 @@ public final class RepriseApplication extends Application {
     public RepriseApplication(BrokerSource source, InstantSource clock) {
         singletons = Set.of(
                 new ConfigVpns(source),
-                new ConfigEndpoints(source),
+                new ConfigSpools(source),
                 new Subscriptions(source),
                 new MonitorVpns(source),
                 new MonitorEndpoints(source),
                 new EndpointActions(source),
                 new ReplayActions(source, clock),
-                new ConfigReplayLogs(source),
-                new ReplayLogFilters(source),
                 new ConfigObjects(source),
                 new DeliveryPointParts(source),
                 new DefinitionsResource(source),

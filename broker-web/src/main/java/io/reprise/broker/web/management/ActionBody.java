@@ -7,13 +7,13 @@ import java.io.InputStream;
 import java.util.Set;
 
 /** The bodies that most actions take, and nothing else (spec 5.1). Stateless. */
-final class ActionBody {
+public final class ActionBody {
     private static final String SELECTOR = "selector";
 
     private ActionBody() {}
 
     /** @throws BrokerException {@code INVALID_PARAMETER} if there is anything in it */
-    static void requireEmpty(SempCall call, InputStream json) {
+    public static void requireEmpty(SempCall call, InputStream json) {
         BodyFields.read(call.uri(), json, Set.of()).problems().throwIfAny();
     }
 
@@ -22,7 +22,7 @@ final class ActionBody {
      *
      * @throws BrokerException {@code INVALID_PARAMETER} if there is anything else in it
      */
-    static String readSelector(SempCall call, InputStream json) {
+    public static String readSelector(SempCall call, InputStream json) {
         BodyFields fields = BodyFields.read(call.uri(), json, Set.of(SELECTOR));
         String selector = fields.text(SELECTOR, "a condition as text, or absent for all messages")
                 .orElse("");

@@ -10,17 +10,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON object that describes a config object: who it is, and settings. Everything wrong with it goes to {@link Problems}. */
-final class ConfigBody {
+public final class ConfigBody {
     private final Map<String, @Nullable Object> rest;
     private final Problems problems;
 
-    ConfigBody(Map<String, @Nullable Object> body, Problems problems) {
+    public ConfigBody(Map<String, @Nullable Object> body, Problems problems) {
         this.rest = new LinkedHashMap<>(body);
         this.problems = problems;
     }
 
     /** Where the path has a name, the body may only repeat it. */
-    ConfigBody requireSame(String attribute, String expected) {
+    public ConfigBody requireSame(String attribute, String expected) {
         Object value = rest.remove(attribute);
         if (value != null && !value.equals(expected)) {
             problems.refuse(attribute, "'" + value + "'", "'" + expected + "', as in the path, or absent");
@@ -34,7 +34,7 @@ final class ConfigBody {
      * @param allowed for people
      * @param rule throws if it is none of the allowed
      */
-    String required(String attribute, String allowed, Consumer<String> rule) {
+    public String required(String attribute, String allowed, Consumer<String> rule) {
         Object value = rest.remove(attribute);
         if (value instanceof String text) {
             problems.check(() -> rule.accept(text));
@@ -49,7 +49,7 @@ final class ConfigBody {
     }
 
     /** The settings that the rest of the body makes of those. */
-    <S> S applyTo(S base, BiFunction<S, Map<String, @Nullable Object>, S> change) {
+    public <S> S applyTo(S base, BiFunction<S, Map<String, @Nullable Object>, S> change) {
         try {
             return change.apply(base, rest);
         } catch (InvalidSettingsException refused) {
@@ -59,7 +59,7 @@ final class ConfigBody {
     }
 
     /** There is nothing else to be said of such an object. */
-    void refuseRest(String ofWhat) {
+    public void refuseRest(String ofWhat) {
         rest.forEach((name, value) -> problems.refuse(name, String.valueOf(value), "no such attribute of a " + ofWhat));
     }
 }

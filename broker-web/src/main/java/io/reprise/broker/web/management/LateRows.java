@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
  * A small collection that is read when the query is known to be right: a wrong query of what does not exist is told what is wrong with the
  * query. Of one request; not thread-safe.
  */
-final class LateRows implements Listing {
+public final class LateRows implements Listing {
     private final Columns columns;
     private final Supplier<List<Row>> source;
     private @Nullable RowListing rows;
 
     /** @param source asked once; may throw NOT_FOUND */
-    LateRows(Columns columns, Supplier<List<Row>> source) {
+    public LateRows(Columns columns, Supplier<List<Row>> source) {
         this.columns = columns;
         this.source = source;
     }

@@ -7,8 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /** A collection that is small and whole in memory. */
-record RowListing(Columns columns, List<Row> rows) implements Listing {
-    RowListing {
+public record RowListing(Columns columns, List<Row> rows) implements Listing {
+    public RowListing {
         rows = rows.stream().sorted(Comparator.comparing(Row::name)).toList();
     }
 

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What a call about something of a VPN says in its path and headers. Made by the HTTP layer for each request. */
 public class VpnCall {
+    public static final String VPN_NAME = "msgVpnName";
+
     @PathParam("vpn")
     private String vpn = "";
 
@@ -32,28 +34,28 @@ public class VpnCall {
     @Context
     private @Nullable SecurityContext caller;
 
-    final String vpn() {
+    public final String vpn() {
         return vpn;
     }
 
-    final SempCall semp() {
+    public final SempCall semp() {
         return new SempCall(
                 Objects.requireNonNull(request, "not injected").getMethod(),
                 Objects.requireNonNull(uri, "not injected"));
     }
 
     /** What it says of the version of {@code subject}. */
-    final Preconditions preconditions(String subject) {
+    public final Preconditions preconditions(String subject) {
         return new Preconditions(Objects.requireNonNull(headers, "not injected"), subject);
     }
 
     /** The address of something of this VPN. */
-    final String link(String api, String... further) {
+    public final String link(String api, String... further) {
         return semp().link(path(api, further));
     }
 
     /** Its links, as {@link SempCall#links} says. */
-    final Map<String, String> links(List<String> collections, String api, String... further) {
+    public final Map<String, String> links(List<String> collections, String api, String... further) {
         return semp().links(collections, path(api, further));
     }
 
@@ -62,12 +64,12 @@ public class VpnCall {
     }
 
     /** Whether the caller may see payloads (spec 5.4). */
-    final boolean showsPayloads() {
+    public final boolean showsPayloads() {
         return showsPayloads(Objects.requireNonNull(caller, "not injected"));
     }
 
     /** The same of any caller. */
-    static boolean showsPayloads(SecurityContext caller) {
+    public static boolean showsPayloads(SecurityContext caller) {
         return List.of(Roles.ADMIN, Roles.BROWSE).stream().anyMatch(caller::isUserInRole);
     }
 }

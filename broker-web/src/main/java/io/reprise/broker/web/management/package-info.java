@@ -1,4 +1,4 @@
-/** Configuration, statistics and actions of VPNs and their endpoints (spec 5.1). */
+/** Request handling shared by the management resources, which are in the subpackages. */
 @NullMarked
 package io.reprise.broker.web.management;
 

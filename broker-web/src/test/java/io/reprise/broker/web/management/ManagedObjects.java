@@ -6,6 +6,21 @@ import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.settings.Attribute;
+import io.reprise.broker.web.management.client.ActivationResource;
+import io.reprise.broker.web.management.client.ClientResource;
+import io.reprise.broker.web.management.client.FlowResource;
+import io.reprise.broker.web.management.client.RejectionResource;
+import io.reprise.broker.web.management.endpoint.EndpointCollection;
+import io.reprise.broker.web.management.endpoint.MonitorEndpoints;
+import io.reprise.broker.web.management.message.MessageRows;
+import io.reprise.broker.web.management.message.SnapshotListing;
+import io.reprise.broker.web.management.object.ObjectCall;
+import io.reprise.broker.web.management.replay.LoggedMessageRows;
+import io.reprise.broker.web.management.replay.MonitorReplayLogs;
+import io.reprise.broker.web.management.replay.ReplayLogCall;
+import io.reprise.broker.web.management.vpn.AlarmResource;
+import io.reprise.broker.web.management.vpn.ConfigVpns;
+import io.reprise.broker.web.management.vpn.MonitorVpns;
 import io.reprise.broker.web.semp.Columns;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -79,7 +94,7 @@ public final class ManagedObjects {
 
     private static Columns filters(String ownerAttribute, String filterAttribute) {
         return Columns.none()
-                .and(EndpointCollection.VPN_NAME, String.class)
+                .and(VpnCall.VPN_NAME, String.class)
                 .and(ownerAttribute, String.class)
                 .and(filterAttribute, String.class);
     }

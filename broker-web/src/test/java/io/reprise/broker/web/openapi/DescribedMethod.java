@@ -1,10 +1,10 @@
 package io.reprise.broker.web.openapi;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A resource method with its description. */
@@ -19,19 +19,19 @@ record DescribedMethod(ResourceMethod method, Description description) {
             Map.entry("EndpointActions.other", "an action that there isn't"),
             Map.entry("ReplayLogActions.other", "an action that there isn't"),
             Map.entry("Subscriptions.change", "a subscription has nothing to change"),
-            Map.entry("ReplayLogFilters.change", "a subscription has nothing to change"),
             Map.entry("ConfigObjects.changeOwned", "an exception has nothing to change"));
 
     /** Every method of the application that does something. */
     static List<DescribedMethod> all() {
-        Map<String, Description> descriptions = descriptions();
+        Map<String, List<Description>> descriptions = descriptions();
         List<DescribedMethod> result = new ArrayList<>();
         TreeSet<String> unused = new TreeSet<>(descriptions.keySet());
         unused.addAll(REFUSALS.keySet());
         for (ResourceMethod method : ResourceMethod.all()) {
             unused.remove(method.name());
             if (!REFUSALS.containsKey(method.name())) {
-                result.add(new DescribedMethod(method, required(descriptions, method)));
+                required(descriptions, method)
+                        .forEach(description -> result.add(new DescribedMethod(method, description)));
             }
         }
         if (!unused.isEmpty()) {
@@ -40,21 +40,19 @@ record DescribedMethod(ResourceMethod method, Description description) {
         return result;
     }
 
-    private static Map<String, Description> descriptions() {
-        Map<String, Description> result = new HashMap<>();
-        Stream.of(
+    private static Map<String, List<Description>> descriptions() {
+        return Stream.of(
                         ManagementOperations.all(),
                         DefinitionOperations.all(),
                         ActionOperations.all(),
                         MessagingOperations.all(),
                         ReceivingOperations.all())
                 .flatMap(List::stream)
-                .forEach(description -> result.put(description.method(), description));
-        return result;
+                .collect(Collectors.groupingBy(Description::method));
     }
 
-    private static Description required(Map<String, Description> descriptions, ResourceMethod method) {
-        Description description = descriptions.get(method.name());
+    private static List<Description> required(Map<String, List<Description>> descriptions, ResourceMethod method) {
+        List<Description> description = descriptions.get(method.name());
         if (description == null) {
             throw new AssertionError(
                     method.verb() + " " + method.path() + " has no description: add Description.of(\""

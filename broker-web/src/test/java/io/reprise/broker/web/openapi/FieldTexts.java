@@ -27,9 +27,13 @@ final class FieldTexts {
             "MonitorMsgVpn",
             List.of(MODEL.resolve("management/VpnStatistics.java"), MODEL.resolve("live/LiveStatistics.java")),
             "MonitorMsgVpnQueue",
-            List.of(MODEL.resolve("management/EndpointStatistics.java"), WEB.resolve("management/ReplayFigures.java")),
+            List.of(
+                    MODEL.resolve("management/EndpointStatistics.java"),
+                    WEB.resolve("management/endpoint/ReplayFigures.java")),
             "MonitorMsgVpnTopicEndpoint",
-            List.of(MODEL.resolve("management/EndpointStatistics.java"), WEB.resolve("management/ReplayFigures.java")),
+            List.of(
+                    MODEL.resolve("management/EndpointStatistics.java"),
+                    WEB.resolve("management/endpoint/ReplayFigures.java")),
             "MonitorMsgVpnRestDeliveryPoint",
             List.of(MODEL.resolve("management/PushStatistics.java")),
             "MonitorMsgVpnRestDeliveryPointRestConsumer",

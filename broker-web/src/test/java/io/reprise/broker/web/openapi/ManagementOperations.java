@@ -37,12 +37,12 @@ final class ManagementOperations {
                                         + "except its dead message queue.")
                         .versioned()
                         .refuses(ErrorCode.NOT_ALLOWED),
-                Description.of("ConfigEndpoints.list", "Lists a VPN's {endpoints} and their settings by name.")
+                ofEndpoints("ConfigSpools.list", "Lists a VPN's {endpoints} and their settings by name.")
                         .list("MsgVpn{Endpoint}"),
-                Description.of("ConfigEndpoints.read", "A {endpoint}'s settings.")
+                ofEndpoints("ConfigSpools.read", "A {endpoint}'s settings.")
                         .object("MsgVpn{Endpoint}")
                         .versioned(),
-                Description.of("ConfigEndpoints.create", "Creates a {endpoint}. Omitted settings get their defaults.")
+                ofEndpoints("ConfigSpools.create", "Creates a {endpoint}. Omitted settings get their defaults.")
                         .takes(
                                 "MsgVpn{Endpoint}",
                                 "{'{attribute}':'{example}','ingressEnabled':true,'egressEnabled':true}")
@@ -52,8 +52,8 @@ final class ManagementOperations {
                                 ErrorCode.MISSING_PARAMETER,
                                 ErrorCode.INVALID_SELECTOR,
                                 ErrorCode.NOT_SUPPORTED),
-                Description.of(
-                                "ConfigEndpoints.replace",
+                ofEndpoints(
+                                "ConfigSpools.replace",
                                 "Creates or replaces a {endpoint}. Omitted settings get their defaults. "
                                         + "Subscriptions and messages are kept. "
                                         + VERSION)
@@ -61,19 +61,19 @@ final class ManagementOperations {
                         .object("MsgVpn{Endpoint}")
                         .versioned()
                         .refuses(ErrorCode.NOT_ALLOWED, ErrorCode.INVALID_SELECTOR, ErrorCode.NOT_SUPPORTED),
-                Description.of("ConfigEndpoints.change", "Updates the given settings. " + VERSION)
+                ofEndpoints("ConfigSpools.change", "Updates the given settings. " + VERSION)
                         .takes("MsgVpn{Endpoint}", "{'maxBindCount':20}")
                         .object("MsgVpn{Endpoint}")
                         .versioned()
                         .refuses(ErrorCode.NOT_ALLOWED, ErrorCode.INVALID_SELECTOR, ErrorCode.NOT_SUPPORTED),
-                Description.of("ConfigEndpoints.delete", "Deletes a {endpoint} with its messages.")
+                ofEndpoints("ConfigSpools.delete", "Deletes a {endpoint} with its messages.")
                         .versioned()
                         .refuses(ErrorCode.NOT_ALLOWED),
-                Description.of("Subscriptions.list", "The subscriptions of a {endpoint}.")
+                ofEndpoints("Subscriptions.list", "The subscriptions of a {endpoint}.")
                         .list("MsgVpn{Endpoint}Subscription"),
-                Description.of("Subscriptions.read", "A subscription of a {endpoint}.")
+                ofEndpoints("Subscriptions.read", "A subscription of a {endpoint}.")
                         .object("MsgVpn{Endpoint}Subscription"),
-                Description.of(
+                ofEndpoints(
                                 "Subscriptions.create",
                                 "Subscribes a {endpoint} to a topic filter. A topic endpoint can have "
                                         + "only one subscription.")
@@ -85,47 +85,47 @@ final class ManagementOperations {
                                 ErrorCode.INVALID_TOPIC,
                                 ErrorCode.NOT_ALLOWED,
                                 ErrorCode.SUBSCRIPTION_LIMIT),
-                Description.of(
+                ofEndpoints(
                                 "Subscriptions.createIfAbsent",
                                 "Subscribes a {endpoint} to a topic filter if it is not subscribed yet.")
                         .takes("MsgVpn{Endpoint}Subscription", EMPTY)
                         .object("MsgVpn{Endpoint}Subscription")
                         .refuses(ErrorCode.INVALID_TOPIC, ErrorCode.NOT_ALLOWED, ErrorCode.SUBSCRIPTION_LIMIT),
-                Description.of(
+                ofEndpoints(
                                 "Subscriptions.delete",
                                 "Deletes a subscription. Messages already on the endpoint are kept.")
                         .refuses(ErrorCode.INVALID_TOPIC),
-                Description.of("ConfigReplayLogs.list", "Lists the VPN's replay log, if it has one.")
+                ofReplayLog("ConfigSpools.list", "Lists the VPN's replay log, if it has one.")
                         .list("MsgVpnReplayLog"),
-                Description.of("ConfigReplayLogs.read", "The replay log's settings.")
+                ofReplayLog("ConfigSpools.read", "The replay log's settings.")
                         .object("MsgVpnReplayLog")
                         .versioned(),
-                Description.of("ConfigReplayLogs.create", "Creates the VPN's replay log; a second is refused.")
+                ofReplayLog("ConfigSpools.create", "Creates the VPN's replay log; a second is refused.")
                         .takes(
                                 "MsgVpnReplayLog",
                                 "{'replayLogName':'all','ingressEnabled':true,'egressEnabled':true,'maxSpoolUsage':1000}")
                         .object("MsgVpnReplayLog")
                         .refuses(ErrorCode.ALREADY_EXISTS, ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED),
-                Description.of(
-                                "ConfigReplayLogs.replace",
+                ofReplayLog(
+                                "ConfigSpools.replace",
                                 "Creates or replaces the replay log. Omitted settings get their defaults. " + VERSION)
                         .takes("MsgVpnReplayLog", "{'ingressEnabled':true,'egressEnabled':true,'maxSpoolUsage':1000}")
                         .object("MsgVpnReplayLog")
                         .versioned()
                         .refuses(ErrorCode.NOT_ALLOWED),
-                Description.of("ConfigReplayLogs.change", "Updates the given settings. " + VERSION)
+                ofReplayLog("ConfigSpools.change", "Updates the given settings. " + VERSION)
                         .takes("MsgVpnReplayLog", "{'topicFilterEnabled':true}")
                         .object("MsgVpnReplayLog")
                         .versioned()
                         .refuses(ErrorCode.NOT_ALLOWED),
-                Description.of("ConfigReplayLogs.delete", "Deletes the replay log with the messages in it.")
+                ofReplayLog("ConfigSpools.delete", "Deletes the replay log with the messages in it.")
                         .versioned(),
-                Description.of("ReplayLogFilters.list", "Lists the subscriptions of the replay log's topic filter.")
+                ofReplayLog("Subscriptions.list", "Lists the subscriptions of the replay log's topic filter.")
                         .list("MsgVpnReplayLogTopicFilterSubscription"),
-                Description.of("ReplayLogFilters.read", "A subscription or exception of the replay log's topic filter.")
+                ofReplayLog("Subscriptions.read", "A subscription or exception of the replay log's topic filter.")
                         .object("MsgVpnReplayLogTopicFilterSubscription"),
-                Description.of(
-                                "ReplayLogFilters.create",
+                ofReplayLog(
+                                "Subscriptions.create",
                                 "Adds a subscription to the topic filter. A leading ! makes it an exception.")
                         .takes("MsgVpnReplayLogTopicFilterSubscription", "{'topicFilterSubscription':'orders/>'}")
                         .object("MsgVpnReplayLogTopicFilterSubscription")
@@ -134,11 +134,11 @@ final class ManagementOperations {
                                 ErrorCode.MISSING_PARAMETER,
                                 ErrorCode.INVALID_TOPIC,
                                 ErrorCode.SUBSCRIPTION_LIMIT),
-                Description.of("ReplayLogFilters.createIfAbsent", "Adds a subscription or exception unless it exists.")
+                ofReplayLog("Subscriptions.createIfAbsent", "Adds a subscription or exception unless it exists.")
                         .takes("MsgVpnReplayLogTopicFilterSubscription", EMPTY)
                         .object("MsgVpnReplayLogTopicFilterSubscription")
                         .refuses(ErrorCode.INVALID_TOPIC, ErrorCode.SUBSCRIPTION_LIMIT),
-                Description.of("ReplayLogFilters.delete", "Deletes a subscription or exception.")
+                ofReplayLog("Subscriptions.delete", "Deletes a subscription or exception.")
                         .refuses(ErrorCode.INVALID_TOPIC),
                 Description.of("ConfigObjects.list", "Lists a VPN's {objects} by name.")
                         .list("{Monitor}MsgVpn{Object}"),
@@ -276,5 +276,16 @@ final class ManagementOperations {
                         .list("MonitorMsgVpnRejection"),
                 Description.of("RejectionResource.ofClient", "Counts a client's rejected sends by reason.")
                         .list("MonitorMsgVpnRejection"));
+    }
+
+    private static Description ofEndpoints(String method, String summary) {
+        return Description.of(method, summary).butNot("replayLogs").butNot("topicFilterSubscriptions");
+    }
+
+    private static Description ofReplayLog(String method, String summary) {
+        return Description.of(method, summary)
+                .butNot("queues")
+                .butNot("topicEndpoints")
+                .butNot("subscriptions");
     }
 }

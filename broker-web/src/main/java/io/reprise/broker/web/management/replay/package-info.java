@@ -1,0 +1,5 @@
+/** Replays, and the contents and statistics of the replay log. */
+@NullMarked
+package io.reprise.broker.web.management.replay;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,141 @@
+package io.reprise.broker.web.management.spool;
+
+import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.condition.Conditional;
+import io.reprise.broker.web.condition.Preconditions;
+import io.reprise.broker.web.json.JsonText;
+import io.reprise.broker.web.management.ConfigBody;
+import io.reprise.broker.web.management.NewestVersion;
+import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.request.Problems;
+import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.ListQuery;
+import io.reprise.broker.web.semp.ObjectQuery;
+import io.reprise.broker.web.semp.SempAnswers;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PATCH;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates, replaces, updates and deletes queues, topic endpoints and the replay log. A failed request changes nothing. With {@code
+ * If-Match} a concurrent change is a conflict; without it the request is applied to the newer version.
+ */
+@Path("SEMP/v2")
+@Produces(MediaType.APPLICATION_JSON)
+@Consumes(MediaType.APPLICATION_JSON)
+public final class ConfigSpools {
+    private static final String COLLECTION = "config/" + SpoolCall.COLLECTION;
+    private static final String OBJECT = COLLECTION + "/{name}";
+
+    private final BrokerSource source;
+
+    public ConfigSpools(BrokerSource source) {
+        this.source = source;
+    }
+
+    @GET
+    @Path(COLLECTION)
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response list(@BeanParam SpoolCall call) {
+        return ListQuery.answer(call.semp(), call.spool(source).list());
+    }
+
+    @GET
+    @Path(OBJECT)
+    @Conditional
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response read(@BeanParam SpoolCall call) {
+        Spool<?> spool = call.spool(source);
+        ObjectQuery query = ObjectQuery.read(call.semp(), spool.list().columns());
+        Spool.Stored<?> stored = call.existing(spool);
+        Response unchanged = call.preconditions().unchanged(stored.version());
+        return unchanged == null ? answer(query, stored) : unchanged;
+    }
+
+    @POST
+    @Path(COLLECTION)
+    @RolesAllowed(Roles.ADMIN)
+    public Response create(@BeanParam SpoolCall call, InputStream json) {
+        return create(call, call.spool(source), JsonText.readObject(json));
+    }
+
+    private static <S> Response create(SpoolCall call, Spool<S> spool, Map<String, @Nullable Object> json) {
+        Problems problems = new Problems();
+        ObjectQuery query = ObjectQuery.read(call.semp(), spool.list().columns(), problems);
+        ConfigBody body = new ConfigBody(json, problems).requireSame(VpnCall.VPN_NAME, call.vpn());
+        String name = body.required(call.nameAttribute(), "the name of the new " + call.kindText(), spool::checkName);
+        S settings = body.applyTo(spool.defaults(), spool::with);
+        problems.throwIfAny();
+        return answer(query, spool.create(name, settings));
+    }
+
+    @PUT
+    @Path(OBJECT)
+    @Conditional
+    @RolesAllowed(Roles.ADMIN)
+    public Response replace(@BeanParam SpoolCall call, InputStream json) {
+        return write(call, call.spool(source), JsonText.readObject(json), false);
+    }
+
+    @PATCH
+    @Path(OBJECT)
+    @Conditional
+    @Consumes({MediaType.APPLICATION_JSON, "application/merge-patch+json"})
+    @RolesAllowed(Roles.ADMIN)
+    public Response change(@BeanParam SpoolCall call, InputStream json) {
+        return write(call, call.spool(source), JsonText.readObject(json), true);
+    }
+
+    private static <S> Response write(
+            SpoolCall call, Spool<S> spool, Map<String, @Nullable Object> json, boolean merge) {
+        return NewestVersion.on(() -> {
+            Optional<Spool.Stored<S>> stored = merge ? Optional.of(call.existing(spool)) : spool.find();
+            Problems problems = new Problems();
+            ObjectQuery query = ObjectQuery.read(call.semp(), spool.list().columns(), problems);
+            S base = merge ? stored.orElseThrow().settings() : spool.defaults();
+            S settings = call.body(json, problems).applyTo(base, spool::with);
+            problems.throwIfAny();
+            if (stored.isPresent()) {
+                call.preconditions().require(stored.get().version());
+                return answer(query, spool.change(settings, stored.get().version()));
+            }
+            call.preconditions().requireMissing();
+            spool.checkName(call.name);
+            return answer(query, spool.create(call.name, settings));
+        });
+    }
+
+    @DELETE
+    @Path(OBJECT)
+    @Conditional
+    @RolesAllowed(Roles.ADMIN)
+    public Response delete(@BeanParam SpoolCall call) {
+        Spool<?> spool = call.spool(source);
+        call.semp().requireNoParameters();
+        return NewestVersion.on(() -> {
+            long version = call.existing(spool).version();
+            call.preconditions().require(version);
+            spool.delete(version);
+            return SempAnswers.done(call.semp());
+        });
+    }
+
+    private static Response answer(ObjectQuery query, Spool.Stored<?> stored) {
+        return query.answer(stored.row())
+                .tag(Preconditions.tag(stored.version()))
+                .build();
+    }
+}

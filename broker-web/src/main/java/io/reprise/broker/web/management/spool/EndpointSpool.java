@@ -1,0 +1,76 @@
+package io.reprise.broker.web.management.spool;
+
+import io.reprise.broker.model.endpoint.EndpointName;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.web.management.endpoint.EndpointCall;
+import io.reprise.broker.web.management.endpoint.EndpointListing;
+import io.reprise.broker.web.semp.Listing;
+import io.reprise.broker.web.semp.Row;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The configuration of a queue or topic endpoint. */
+record EndpointSpool(EndpointCall call, VpnAdministration vpn) implements Spool<EndpointSettings> {
+    @Override
+    public Listing list() {
+        return new EndpointListing(vpn, call.kind(), call.collection().columns(), this::row);
+    }
+
+    @Override
+    public Optional<Stored<EndpointSettings>> find() {
+        return vpn.endpoint(call.kind(), call.name()).map(this::stored);
+    }
+
+    @Override
+    public EndpointSettings defaults() {
+        return EndpointSettings.defaults(call.kind());
+    }
+
+    @Override
+    public EndpointSettings with(EndpointSettings base, Map<String, @Nullable Object> changes) {
+        return base.with(changes);
+    }
+
+    @Override
+    public void checkName(String name) {
+        EndpointName.ofNew(name);
+    }
+
+    @Override
+    public Stored<EndpointSettings> create(String name, EndpointSettings settings) {
+        return stored(vpn.createEndpoint(call.kind(), name, settings, List.of()));
+    }
+
+    @Override
+    public Stored<EndpointSettings> change(EndpointSettings settings, long version) {
+        return stored(vpn.changeEndpoint(call.kind(), call.name(), settings, version));
+    }
+
+    @Override
+    public void delete(long version) {
+        vpn.deleteEndpoint(call.kind(), call.name(), version);
+    }
+
+    @Override
+    public void addFilter(TopicFilter filter) {
+        vpn.addSubscription(call.kind(), call.name(), filter);
+    }
+
+    @Override
+    public void removeFilter(TopicFilter filter) {
+        vpn.removeSubscription(call.kind(), call.name(), filter);
+    }
+
+    private Stored<EndpointSettings> stored(EndpointView view) {
+        return new Stored<>(row(view), view.settings(), view.version(), view.subscriptions());
+    }
+
+    private Row row(EndpointView view) {
+        return new Row(view.name(), call.collection().attributes(call.vpn(), view), call.links("config", view.name()));
+    }
+}

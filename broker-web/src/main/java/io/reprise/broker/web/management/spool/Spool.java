@@ -1,0 +1,40 @@
+package io.reprise.broker.web.management.spool;
+
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.web.semp.Listing;
+import io.reprise.broker.web.semp.Row;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queue, topic endpoint or replay log that a request addresses. It need not exist.
+ *
+ * @param <S> the type of its settings
+ */
+interface Spool<S> {
+    /** One version of its configuration. */
+    record Stored<S>(Row row, S settings, long version, List<TopicFilter> filters) {}
+
+    /** All objects of its kind in the VPN. */
+    Listing list();
+
+    Optional<Stored<S>> find();
+
+    S defaults();
+
+    S with(S base, Map<String, @Nullable Object> changes);
+
+    void checkName(String name);
+
+    Stored<S> create(String name, S settings);
+
+    Stored<S> change(S settings, long version);
+
+    void delete(long version);
+
+    void addFilter(TopicFilter filter);
+
+    void removeFilter(TopicFilter filter);
+}

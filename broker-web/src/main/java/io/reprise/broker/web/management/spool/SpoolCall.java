@@ -1,0 +1,67 @@
+package io.reprise.broker.web.management.spool;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.condition.Preconditions;
+import io.reprise.broker.web.management.ConfigBody;
+import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.management.endpoint.EndpointCall;
+import io.reprise.broker.web.management.replay.ReplayLogCall;
+import io.reprise.broker.web.request.Problems;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.PathParam;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The path and headers of a request for a {@link Spool}. JAX-RS creates one per request. */
+public class SpoolCall extends VpnCall {
+    static final String COLLECTION = "msgVpns/{vpn}/{collection:queues|topicEndpoints|replayLogs}";
+
+    @PathParam("collection")
+    String collection = "";
+
+    @PathParam("name")
+    String name = "";
+
+    @BeanParam
+    private EndpointCall endpoint = new EndpointCall();
+
+    @BeanParam
+    private ReplayLogCall log = new ReplayLogCall();
+
+    boolean isLog() {
+        return collection.equals(ReplayLogCall.SEGMENT);
+    }
+
+    Spool<?> spool(BrokerSource source) {
+        VpnAdministration vpn = source.broker().administration(vpn());
+        return isLog() ? new ReplayLogSpool(log, vpn) : new EndpointSpool(endpoint, vpn);
+    }
+
+    <S> Spool.Stored<S> existing(Spool<S> spool) {
+        return spool.find().orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, subject() + " does not exist"));
+    }
+
+    String kindText() {
+        return isLog() ? "replay log" : endpoint.kind().text();
+    }
+
+    String subject() {
+        return isLog() ? log.subject() : endpoint.subject();
+    }
+
+    String nameAttribute() {
+        return isLog() ? ReplayLogCall.NAME : endpoint.collection().nameAttribute();
+    }
+
+    Preconditions preconditions() {
+        return preconditions(subject());
+    }
+
+    /** A body that may repeat the names in the path. */
+    ConfigBody body(Map<String, @Nullable Object> json, Problems problems) {
+        return new ConfigBody(json, problems).requireSame(VPN_NAME, vpn()).requireSame(nameAttribute(), name);
+    }
+}

@@ -1,0 +1,73 @@
+package io.reprise.broker.web.management.spool;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.condition.Preconditions;
+import io.reprise.broker.web.management.replay.ReplayLogCall;
+import io.reprise.broker.web.semp.Columns;
+import io.reprise.broker.web.semp.Row;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.PathParam;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The path and headers of a request for the subscriptions of a {@link Spool}. */
+public final class SubscriptionCall extends SpoolCall {
+    @PathParam("filters")
+    private String segment = "";
+
+    @PathParam("filter")
+    String filter = "";
+
+    @Override
+    Spool<?> spool(BrokerSource source) {
+        if (isLog() != segment.equals(ReplayLogCall.FILTERS)) {
+            throw new NotFoundException();
+        }
+        return super.spool(source);
+    }
+
+    String filterKind() {
+        return isLog() ? "topic filter subscription" : "subscription";
+    }
+
+    String filterAttribute() {
+        return isLog() ? "topicFilterSubscription" : "subscriptionTopic";
+    }
+
+    TopicFilter existingFilter(Spool<?> spool) {
+        return existing(spool).filters().stream()
+                .filter(stored -> stored.text().equals(filter))
+                .findFirst()
+                .orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, filterSubject() + " does not exist"));
+    }
+
+    @Override
+    Preconditions preconditions() {
+        return preconditions(filterSubject());
+    }
+
+    private String filterSubject() {
+        return filterKind() + " '" + filter + "' of " + subject();
+    }
+
+    Columns columns() {
+        return Columns.none()
+                .and(VPN_NAME, String.class)
+                .and(nameAttribute(), String.class)
+                .and(filterAttribute(), String.class);
+    }
+
+    Row row(String api, TopicFilter shown) {
+        Map<String, Object> attributes = new LinkedHashMap<>();
+        attributes.put(VPN_NAME, vpn());
+        attributes.put(nameAttribute(), name);
+        attributes.put(filterAttribute(), shown.text());
+        Map<String, String> links = links(List.of(), api, collection, name, segment, shown.text());
+        links.put(nameAttribute().replace("Name", "Uri"), link(api, collection, name));
+        return new Row(shown.text(), attributes, links);
+    }
+}

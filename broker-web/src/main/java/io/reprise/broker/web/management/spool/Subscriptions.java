@@ -1,0 +1,133 @@
+package io.reprise.broker.web.management.spool;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.condition.Conditional;
+import io.reprise.broker.web.json.JsonText;
+import io.reprise.broker.web.management.ConfigBody;
+import io.reprise.broker.web.management.NewestVersion;
+import io.reprise.broker.web.request.Problems;
+import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.ListQuery;
+import io.reprise.broker.web.semp.ObjectQuery;
+import io.reprise.broker.web.semp.SempAnswers;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PATCH;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.io.InputStream;
+import java.util.List;
+
+/** The subscriptions of a queue, a topic endpoint or the replay log. A subscription has no settings and no version. */
+@Path("SEMP/v2")
+@Produces(MediaType.APPLICATION_JSON)
+@Consumes(MediaType.APPLICATION_JSON)
+public final class Subscriptions {
+    private static final String FILTERS =
+            SpoolCall.COLLECTION + "/{name}/{filters:subscriptions|topicFilterSubscriptions}";
+    private static final String READ = "{api:config|monitor}/" + FILTERS;
+    private static final String WRITE = "config/" + FILTERS;
+    private static final String FILTER = "/{filter}";
+
+    private final BrokerSource source;
+
+    public Subscriptions(BrokerSource source) {
+        this.source = source;
+    }
+
+    @GET
+    @Path(READ)
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response list(@BeanParam SubscriptionCall call, @PathParam("api") String api) {
+        List<TopicFilter> filters = call.existing(call.spool(source)).filters();
+        return ListQuery.answer(
+                call.semp(), new FilterListing(filters, call.columns(), filter -> call.row(api, filter)));
+    }
+
+    @GET
+    @Path(READ + FILTER)
+    @Conditional
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response read(@BeanParam SubscriptionCall call, @PathParam("api") String api) {
+        ObjectQuery query = ObjectQuery.read(call.semp(), call.columns());
+        TopicFilter filter = call.existingFilter(call.spool(source));
+        Response unchanged = call.preconditions().unchangedUnversioned();
+        return unchanged == null ? query.answer(call.row(api, filter)).build() : unchanged;
+    }
+
+    @POST
+    @Path(WRITE)
+    @RolesAllowed(Roles.ADMIN)
+    public Response create(@BeanParam SubscriptionCall call, InputStream json) {
+        Spool<?> spool = call.spool(source);
+        Problems problems = new Problems();
+        ObjectQuery query = ObjectQuery.read(call.semp(), call.columns(), problems);
+        ConfigBody body = call.body(JsonText.readObject(json), problems);
+        String text = body.required(call.filterAttribute(), "a topic filter", TopicFilter::of);
+        body.refuseRest(call.filterKind());
+        problems.throwIfAny();
+        TopicFilter filter = TopicFilter.of(text);
+        spool.addFilter(filter);
+        return query.answer(call.row("config", filter)).build();
+    }
+
+    @PUT
+    @Path(WRITE + FILTER)
+    @Conditional
+    @RolesAllowed(Roles.ADMIN)
+    public Response createIfAbsent(@BeanParam SubscriptionCall call, InputStream json) {
+        Spool<?> spool = call.spool(source);
+        Problems problems = new Problems();
+        ObjectQuery query = ObjectQuery.read(call.semp(), call.columns(), problems);
+        call.body(JsonText.readObject(json), problems)
+                .requireSame(call.filterAttribute(), call.filter)
+                .refuseRest(call.filterKind());
+        problems.check(() -> TopicFilter.of(call.filter));
+        problems.throwIfAny();
+        TopicFilter filter = TopicFilter.of(call.filter);
+        return NewestVersion.on(() -> {
+            if (call.existing(spool).filters().contains(filter)) {
+                call.preconditions().requireUnversioned();
+            } else {
+                call.preconditions().requireMissing();
+                spool.addFilter(filter);
+            }
+            return query.answer(call.row("config", filter)).build();
+        });
+    }
+
+    @PATCH
+    @Path(WRITE + FILTER)
+    @Conditional
+    @RolesAllowed(Roles.ADMIN)
+    public Response change(@BeanParam SubscriptionCall call) {
+        throw new BrokerException(
+                ErrorCode.NOT_ALLOWED,
+                call.filterKind() + " '" + call.existingFilter(call.spool(source))
+                        + "': has no attribute to change; allowed: DELETE it and POST another");
+    }
+
+    @DELETE
+    @Path(WRITE + FILTER)
+    @Conditional
+    @RolesAllowed(Roles.ADMIN)
+    public Response delete(@BeanParam SubscriptionCall call) {
+        Spool<?> spool = call.spool(source);
+        call.semp().requireNoParameters();
+        TopicFilter filter = call.existingFilter(spool);
+        call.preconditions().requireUnversioned();
+        spool.removeFilter(filter);
+        return SempAnswers.done(call.semp());
+    }
+}
