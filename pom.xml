@@ -45,6 +45,8 @@
     <version.caffeine>3.3.1</version.caffeine>
     <version.prometheus>1.10.0</version.prometheus>
     <version.qpid.jms>2.7.0</version.qpid.jms>
+    <version.netty>4.2.21.Final</version.netty>
+    <version.protonj2>1.5.0</version.protonj2>
     <version.slf4j>2.0.17</version.slf4j>
     <!-- What the server's HTTP is made of, for tests of broker-web without the server: as in version.wildfly -->
     <version.resteasy>6.2.15.Final</version.resteasy>
@@ -63,6 +65,7 @@
     <version.palantir>2.103.0</version.palantir>
     <!-- Tests -->
     <version.junit>5.14.1</version.junit>
+    <version.protonj>0.34.1</version.protonj>
     <version.jqwik>1.10.1</version.jqwik>
     <version.commonmark>0.24.0</version.commonmark>
     <version.assertj>3.27.7</version.assertj>
@@ -227,6 +230,23 @@
             <artifactId>slf4j-api</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${version.netty}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.qpid</groupId>
+        <artifactId>protonj2</artifactId>
+        <version>${version.protonj2}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.qpid</groupId>
+        <artifactId>proton-j</artifactId>
+        <version>${version.protonj}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

@@ -35,6 +35,9 @@ class ArchitectureTest {
                     "javax.transaction.xa..",
                     "org.jspecify..",
                     "org.apache.qpid.jms..",
+                    "org.apache.qpid.protonj2..",
+                    "io.netty..",
+                    "javax.net.ssl..",
                     "org.jboss.tm..",
                     "jakarta.jms..",
                     "jakarta.resource..",
@@ -60,7 +63,7 @@ class ArchitectureTest {
             .resideOutsideOfPackages("io.reprise.broker.ra.jms..", "io.reprise.broker.ra.outbound..")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("org.apache.qpid..");
+            .resideInAPackage("org.apache.qpid.jms..");
 
     @ArchTest
     static final ArchRule theServersOwnClassesShowInOnePlaceOnly = noClasses()
@@ -80,6 +83,8 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule threadsAreTheServers = noClasses()
+            .that()
+            .doNotHaveSimpleName("WireThreads")
             .should()
             .callConstructorWhere(made(Thread.class))
             .orShould()

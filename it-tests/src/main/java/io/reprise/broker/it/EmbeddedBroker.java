@@ -22,24 +22,33 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.wire.ListenerView;
+import io.reprise.broker.model.wire.Protocol;
+import io.reprise.broker.ra.adapter.WireProtocols;
 import io.reprise.broker.ra.jms.ConnectionSettings;
 import io.reprise.broker.ra.jms.DeserializationAllowList;
 import io.reprise.broker.ra.jms.RepriseConnectionFactory;
 import io.reprise.broker.ra.jms.RepriseQueue;
 import io.reprise.broker.ra.jms.RepriseTopic;
+import io.reprise.broker.ra.wire.WireHost;
+import io.reprise.broker.ra.wire.WireServer;
+import io.reprise.broker.ra.wire.WireSettings;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.Queue;
 import jakarta.jms.Topic;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The broker in this JVM, without a server: the same engine on the same store, with threads of its own. What it stored is there again
@@ -51,6 +60,7 @@ public final class EmbeddedBroker implements AutoCloseable {
     private final EmbeddedThreads threads;
     private final Broker broker;
     private final Map<String, String> passwords = new ConcurrentHashMap<>();
+    private @Nullable WireServer listeners;
 
     private EmbeddedBroker(EmbeddedThreads threads, Broker broker) {
         this.threads = threads;
@@ -70,6 +80,9 @@ public final class EmbeddedBroker implements AutoCloseable {
         try {
             embedded.broker.shared(Credentials.class, Credentials::new).checkedBy(embedded::authenticate);
             embedded.applyDefinitions(configuration);
+            if (!WireSettings.read(System.getProperties()).listeners().isEmpty()) {
+                embedded.listeners();
+            }
             return embedded;
         } catch (RuntimeException e) {
             embedded.close();
@@ -206,6 +219,35 @@ public final class EmbeddedBroker implements AutoCloseable {
         return new RepriseConnectionFactory(() -> broker, vpn, settings, threads.forClients());
     }
 
+    /**
+     * Returns the URI at which remote clients connect, opening a free loopback port unless the {@code reprise.wire.*} system
+     * properties have opened one. Clients must give a user name; see {@link #addUser}.
+     *
+     * @param protocol {@code amqp} or {@code mqtt}
+     */
+    public synchronized URI listen(String protocol) {
+        Protocol wanted = Arrays.stream(Protocol.values())
+                .filter(known -> known.slug().equalsIgnoreCase(protocol))
+                .findFirst()
+                .orElseThrow(
+                        () -> BrokerException.refused(ErrorCode.INVALID_PARAMETER, "protocol", protocol, "amqp, mqtt"));
+        broker.requireStarted(Broker.DEFAULT_VPN);
+        if (listeners().listener(wanted).isEmpty()) {
+            listeners().listen(new ListenerView(wanted, false, "127.0.0.1", 0));
+        }
+        return listeners().listener(wanted).orElseThrow().uri();
+    }
+
+    private synchronized WireServer listeners() {
+        if (listeners == null) {
+            listeners = WireProtocols.start(
+                    broker,
+                    WireSettings.read(System.getProperties()),
+                    WireHost.plain(EmbeddedThreads.named("reprise-wire")));
+        }
+        return listeners;
+    }
+
     /** What administrators do to the default VPN. */
     public VpnAdministration administration() {
         return broker.administration(Broker.DEFAULT_VPN);
@@ -219,6 +261,11 @@ public final class EmbeddedBroker implements AutoCloseable {
     /** Ends it: what is under way gets some seconds. A second call does nothing. */
     @Override
     public void close() {
+        synchronized (this) {
+            if (listeners != null) {
+                listeners.close();
+            }
+        }
         broker.close(DRAIN);
         threads.close();
     }

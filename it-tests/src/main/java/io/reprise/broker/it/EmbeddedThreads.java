@@ -38,7 +38,7 @@ record EmbeddedThreads(ScheduledExecutorService duties, ExecutorService wakeUps)
         wakeUps.shutdown();
     }
 
-    private static ThreadFactory named(String name) {
+    static ThreadFactory named(String name) {
         AtomicInteger count = new AtomicInteger();
         return work -> {
             Thread thread = new Thread(work, name + "-" + count.incrementAndGet());

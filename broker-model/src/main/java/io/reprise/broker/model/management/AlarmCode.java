@@ -121,7 +121,12 @@ public enum AlarmCode {
     REDELIVERY_UNBOUNDED(
             "endpoint",
             "A message has failed 10 or more times, and no limit will end its redelivery.",
-            "Fix the consumer, delete the message, or set `maxRedelivery` on the endpoint or bean so that the message is dead-lettered.");
+            "Fix the consumer, delete the message, or set `maxRedelivery` on the endpoint or bean so that the message is dead-lettered."),
+    /** Of a listener; shown in the default VPN. */
+    LISTENER_DOWN(
+            "listener",
+            "An AMQP or MQTT port cannot be opened.",
+            "Free the port or create the TLS context that the detail names. The broker retries every second.");
 
     private final String of;
     private final String text;

@@ -14,6 +14,7 @@ import io.reprise.broker.ra.environment.ShortTasks;
 import io.reprise.broker.ra.inbound.ActivationWatch;
 import io.reprise.broker.ra.inbound.InboundDelivery;
 import io.reprise.broker.ra.inbound.RepriseActivationSpec;
+import io.reprise.broker.ra.wire.WireSettings;
 import jakarta.resource.NotSupportedException;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ActivationSpec;
@@ -49,6 +50,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
     @Override
     public synchronized void start(BootstrapContext context) throws ResourceAdapterInternalException {
         drain();
+        WireSettings wire = wireSettings();
         try {
             ContainerWorks works = new ContainerWorks(context);
             EngineAccess engine = new EngineAccess(works, RepriseResourceAdapter::locator);
@@ -58,6 +60,10 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
             InboundDelivery inbound = new InboundDelivery(environment, ServerNaming::lookup);
             running = new Running(
                     works, environment, inbound, new ActivationWatch(inbound, works, ArtemisServer::snapshot));
+            if (!wire.listeners().isEmpty()) {
+                engine.whenThere(commons -> works.execute(() ->
+                        commons.startListeners(() -> WireProtocols.start(engine.broker(), wire, WildFlyHost.find()))));
+            }
             engine.open();
         } catch (UnavailableException e) {
             throw new ResourceAdapterInternalException("the server gives no timer", e);
@@ -154,6 +160,14 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
         } catch (DateTimeParseException e) {
             throw new ResourceAdapterInternalException(
                     "drainTimeout '" + drainTimeout + "', allowed: ISO 8601 as PT30S", e);
+        }
+    }
+
+    private static WireSettings wireSettings() throws ResourceAdapterInternalException {
+        try {
+            return WireSettings.read(System.getProperties());
+        } catch (BrokerException e) {
+            throw new ResourceAdapterInternalException(e.getMessage(), e);
         }
     }
 

@@ -4,7 +4,10 @@ import io.reprise.broker.model.management.Activations;
 import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.management.Events;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.ra.wire.WireServer;
 import io.reprise.broker.ra.xa.BranchRegistry;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the adapters of one broker share: WildFly starts one for {@code META-INF/ironjacamar.xml}, one for a {@code
@@ -19,6 +22,7 @@ public final class AdapterCommons {
     private final Events events;
     private final PendingSubscriptions pendingSubscriptions = new PendingSubscriptions();
     private int adapters;
+    private @Nullable WireServer listeners;
 
     AdapterCommons(Broker broker) {
         branches = broker.shared(BranchRegistry.class, BranchRegistry::new);
@@ -55,6 +59,13 @@ public final class AdapterCommons {
         return events;
     }
 
+    /** Starts the AMQP and MQTT listeners unless another adapter has. They close with the last adapter. */
+    public synchronized void startListeners(Supplier<WireServer> starter) {
+        if (listeners == null && adapters > 0) {
+            listeners = starter.get();
+        }
+    }
+
     synchronized void enter() {
         adapters++;
     }
@@ -62,6 +73,9 @@ public final class AdapterCommons {
     /** Whether this was the last one. */
     synchronized boolean leave() {
         adapters--;
+        if (adapters == 0 && listeners != null) {
+            listeners.close();
+        }
         return adapters == 0;
     }
 }

@@ -1,7 +1,6 @@
 package io.reprise.broker.ra.jms;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
@@ -11,13 +10,6 @@ import org.junit.jupiter.api.Test;
 
 /** What of the client library comes along; the other tests of this package run the same way. */
 final class LibraryFootprintTest extends ClientFixture {
-    @Test
-    void runsWithoutNettyAndProton() {
-        assertThatThrownBy(() -> Class.forName("io.netty.buffer.ByteBuf")).isInstanceOf(ClassNotFoundException.class);
-        assertThatThrownBy(() -> Class.forName("org.apache.qpid.proton.engine.Connection"))
-                .isInstanceOf(ClassNotFoundException.class);
-    }
-
     @Test
     void connectionHasOneThreadOfItsOwnWithTheLoaderOfTheAdapter() throws JMSException {
         Thread.currentThread().setContextClassLoader(new ClassLoader(getClass().getClassLoader()) {});

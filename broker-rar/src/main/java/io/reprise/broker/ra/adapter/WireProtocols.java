@@ -1,0 +1,23 @@
+package io.reprise.broker.ra.adapter;
+
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.wire.Protocol;
+import io.reprise.broker.ra.wire.WireContext;
+import io.reprise.broker.ra.wire.WireHost;
+import io.reprise.broker.ra.wire.WireProtocol;
+import io.reprise.broker.ra.wire.WireServer;
+import io.reprise.broker.ra.wire.WireSettings;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Puts the listeners and the protocols together. */
+public final class WireProtocols {
+    private WireProtocols() {}
+
+    /** Opens the listeners that the settings enable. */
+    public static WireServer start(Broker broker, WireSettings settings, WireHost host) {
+        Map<Protocol, Function<WireContext, WireProtocol>> protocols = new EnumMap<>(Protocol.class);
+        return WireServer.start(broker, settings, host, protocols);
+    }
+}

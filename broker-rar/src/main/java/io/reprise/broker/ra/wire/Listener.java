@@ -1,0 +1,116 @@
+package io.reprise.broker.ra.wire;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.ssl.SslHandler;
+import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.management.Alarms;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.wire.ListenerView;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
+
+/** One port. While it cannot be opened, an alarm says why. Guarded by the {@link WireServer}. */
+final class Listener {
+    private static final System.Logger LOG = System.getLogger(Listener.class.getName());
+
+    private final WireContext context;
+    private final ListenerView configured;
+    private final BiConsumer<Channel, ListenerView> acceptor;
+    private @Nullable Channel socket;
+    private volatile ListenerView view;
+
+    Listener(WireContext context, ListenerView configured, BiConsumer<Channel, ListenerView> acceptor) {
+        this.context = context;
+        this.configured = configured;
+        this.acceptor = acceptor;
+        view = onPort(
+                configured.port() == 0 ? 0 : configured.port() + context.host().portOffset());
+    }
+
+    /** Tries to open the port unless it is open. Blocks. */
+    void open() {
+        if (socket != null) {
+            return;
+        }
+        Alarms alarms = context.broker().shared(Alarms.class, Alarms::new);
+        try {
+            socket = bind(
+                    view.tls()
+                            ? context.host()
+                                    .sslContexts()
+                                    .apply(context.settings().sslContext())
+                            : null);
+        } catch (IOException | RuntimeException e) {
+            alarms.raise(
+                    AlarmCode.LISTENER_DOWN,
+                    Broker.DEFAULT_VPN,
+                    view.scheme(),
+                    "Cannot listen on " + view.uri() + ": " + e.getMessage(),
+                    context.clock().instant());
+            return;
+        }
+        view = onPort(((InetSocketAddress) socket.localAddress()).getPort());
+        socket.config().setAutoRead(true);
+        alarms.clear(
+                AlarmCode.LISTENER_DOWN,
+                Broker.DEFAULT_VPN,
+                view.scheme(),
+                context.clock().instant());
+        context.registry().listenerOpened(view);
+        LOG.log(System.Logger.Level.INFO, "Listening on " + view.uri());
+    }
+
+    private Channel bind(@Nullable SSLContext tls) throws IOException {
+        ChannelFuture bound = new ServerBootstrap()
+                .group(context.threads().loops())
+                .channel(NioServerSocketChannel.class)
+                .option(ChannelOption.AUTO_READ, false)
+                .childOption(ChannelOption.SO_KEEPALIVE, true)
+                // A failed write must not discard the outcomes that the client sent before it went away.
+                .childOption(ChannelOption.AUTO_CLOSE, false)
+                .childHandler(new ChannelInitializer<Channel>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        if (tls != null) {
+                            channel.pipeline().addLast(tlsHandler(tls));
+                        }
+                        acceptor.accept(channel, view);
+                    }
+                })
+                .bind(view.address(), view.port())
+                .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new IOException(bound.cause().getMessage(), bound.cause());
+        }
+        return bound.channel();
+    }
+
+    private SslHandler tlsHandler(SSLContext tls) {
+        SSLEngine engine = tls.createSSLEngine();
+        engine.setUseClientMode(false);
+        SslHandler handler = new SslHandler(engine, context.threads().logins());
+        handler.setHandshakeTimeoutMillis(0); // The login timeout covers the handshake.
+        return handler;
+    }
+
+    private ListenerView onPort(int port) {
+        return new ListenerView(configured.protocol(), configured.tls(), configured.address(), port);
+    }
+
+    void close() {
+        if (socket != null) {
+            context.registry().listenerClosed(view);
+            socket.close().awaitUninterruptibly(WireThreads.STOP_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+}

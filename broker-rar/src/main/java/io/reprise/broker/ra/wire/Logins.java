@@ -1,0 +1,68 @@
+package io.reprise.broker.ra.wire;
+
+import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.access.Credentials;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.vpn.Broker;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Decides who may connect and who may stay connected. Thread-safe; its methods block. */
+final class Logins {
+    private static final Pattern WITH_VPN = Pattern.compile("vpn:([^:]+):(.*)", Pattern.DOTALL);
+
+    private final Broker broker;
+    private final String anonymousUsername;
+    private final BooleanSupplier serverSuspended;
+    private volatile boolean suspended = true;
+
+    Logins(Broker broker, String anonymousUsername, BooleanSupplier serverSuspended) {
+        this.broker = broker;
+        this.anonymousUsername = anonymousUsername;
+        this.serverSuspended = serverSuspended;
+    }
+
+    /** Authenticates before it looks for the VPN, so that strangers cannot discover VPN names. */
+    WireClient login(String name, @Nullable String password, String address) {
+        if (suspended) {
+            refreshServerState();
+        }
+        requireRunning();
+        Matcher parts = WITH_VPN.matcher(name);
+        boolean withVpn = parts.matches();
+        ClientIdentity identity = authenticate(withVpn ? parts.group(2) : name, password, address);
+        return admit(withVpn ? parts.group(1) : Broker.DEFAULT_VPN, identity);
+    }
+
+    private ClientIdentity authenticate(String user, @Nullable String password, String address) {
+        if (!user.isEmpty()) {
+            ClientIdentity known =
+                    broker.shared(Credentials.class, Credentials::new).login(user, password);
+            return new ClientIdentity(known.username(), address, known.administrator());
+        }
+        if (anonymousUsername.isEmpty()) {
+            throw new BrokerException(ErrorCode.UNAUTHORIZED, "A user name and password are required");
+        }
+        return new ClientIdentity(anonymousUsername, address, false);
+    }
+
+    /** Throws unless the client may be connected to the VPN now. */
+    WireClient admit(String vpnName, ClientIdentity identity) {
+        requireRunning();
+        broker.requireStarted(vpnName);
+        return new WireClient(vpnName, identity, broker.vpn(vpnName, identity));
+    }
+
+    synchronized void refreshServerState() {
+        suspended = serverSuspended.getAsBoolean();
+    }
+
+    private void requireRunning() {
+        if (suspended) {
+            throw new BrokerException(ErrorCode.VPN_DOWN, "The server is starting or suspended");
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package io.reprise.broker.ra.wire;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.ChannelPromise;
+import io.netty.util.ReferenceCountUtil;
+import io.netty.util.concurrent.Future;
+import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.model.wire.Traffic;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Counts a connection's bytes, and disconnects a peer that does not log in, falls silent or stops reading. */
+final class SocketWatch extends ChannelDuplexHandler {
+    private final WireConnection connection;
+    private final WireSettings settings;
+    private @Nullable Future<?> loginTimer;
+    private @Nullable Future<?> idleTimer;
+    private @Nullable Future<?> stallTimer;
+    private long lastReadNanos;
+    private long anonymousBytes;
+    private long writtenBytes;
+    private long stalledBytes;
+
+    SocketWatch(WireConnection connection, WireSettings settings) {
+        this.connection = connection;
+        this.settings = settings;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        loginTimer = after(
+                settings.loginTimeout(),
+                () -> connection.disconnect(
+                        CloseReason.TIMEOUT,
+                        "No login within " + settings.loginTimeout().toMillis() + " ms"));
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        cancel(loginTimer);
+        cancel(idleTimer);
+        cancel(stallTimer);
+    }
+
+    void handshakeCompleted() {
+        cancel(loginTimer);
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object data) {
+        int bytes = ((ByteBuf) data).readableBytes();
+        resetIdleTime();
+        connection.count(Traffic::receivedBytes, bytes);
+        if (!connection.isLoggedIn()) {
+            anonymousBytes += bytes;
+            if (anonymousBytes > settings.maxLoginBytes()) {
+                connection.disconnect(
+                        CloseReason.LIMIT_EXCEEDED, "More than " + settings.maxLoginBytes() + " bytes before login");
+            }
+        }
+        if (connection.isOpen()) {
+            context.fireChannelRead(data);
+        } else {
+            ReferenceCountUtil.release(data);
+        }
+    }
+
+    @Override
+    public void write(ChannelHandlerContext context, Object data, ChannelPromise promise) {
+        int bytes = ((ByteBuf) data).readableBytes();
+        writtenBytes += bytes;
+        connection.count(Traffic::sentBytes, bytes);
+        context.write(data, promise);
+    }
+
+    void resetIdleTime() {
+        lastReadNanos = System.nanoTime();
+    }
+
+    void idleTimeout(Duration limit) {
+        cancel(idleTimer);
+        if (!limit.isZero() && connection.isOpen()) {
+            resetIdleTime();
+            idleTimer = after(limit, () -> checkIdle(limit));
+        }
+    }
+
+    private void checkIdle(Duration limit) {
+        Duration left = connection.channel().config().isAutoRead()
+                ? limit.minusNanos(System.nanoTime() - lastReadNanos)
+                : limit;
+        if (left.isNegative()) {
+            connection.disconnect(CloseReason.TIMEOUT, "Nothing received for " + limit.toMillis() + " ms");
+        } else {
+            idleTimer = after(left, () -> checkIdle(limit));
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        cancel(stallTimer);
+        chargeStalled(0);
+        if (!context.channel().isWritable()) {
+            watchStall(Duration.ZERO);
+        }
+        context.fireChannelWritabilityChanged();
+    }
+
+    /** Unsent data counts towards the buffer budget once the peer has stopped reading it. */
+    private void watchStall(Duration stalled) {
+        Duration interval =
+                Duration.ofMillis(Math.min(1000, settings.idleTimeout().toMillis()));
+        long flushedBefore = writtenBytes - unsentBytes();
+        stallTimer = after(interval, () -> {
+            Duration total = stalled.plus(interval);
+            if (writtenBytes - unsentBytes() > flushedBefore) {
+                watchStall(Duration.ZERO);
+            } else if (total.compareTo(settings.idleTimeout()) >= 0) {
+                connection.disconnect(
+                        CloseReason.TIMEOUT, "The client has read nothing for " + total.toMillis() + " ms");
+            } else {
+                watchStall(total);
+                chargeStalled(unsentBytes());
+            }
+        });
+    }
+
+    private void chargeStalled(long bytes) {
+        connection.release(stalledBytes);
+        stalledBytes = bytes;
+        if (bytes > 0 && !connection.reserve(bytes)) {
+            connection.disconnectOverBudget();
+        }
+    }
+
+    private long unsentBytes() {
+        ChannelOutboundBuffer unsent = connection.channel().unsafe().outboundBuffer();
+        return unsent == null ? 0 : unsent.totalPendingWriteBytes() - unsent.currentProgress();
+    }
+
+    private Future<?> after(Duration delay, Runnable task) {
+        return connection.channel().eventLoop().schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    private static void cancel(@Nullable Future<?> timer) {
+        if (timer != null) {
+            timer.cancel(false);
+        }
+    }
+}

@@ -1,0 +1,329 @@
+package io.reprise.broker.ra.wire;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.flush.FlushConsolidationHandler;
+import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.util.NetUtil;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.model.wire.ConnectionView;
+import io.reprise.broker.model.wire.ListenerView;
+import io.reprise.broker.model.wire.Traffic;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One client socket, as its protocol sees it. Methods are for its event loop unless they say otherwise. */
+public final class WireConnection {
+    static final String INTERNAL_ERROR = "Internal error; see the server log";
+    private static final System.Logger LOG = System.getLogger(WireConnection.class.getName());
+    private static final int MAX_WAITING_CALLS = 512;
+    private static final int WRITES_PER_FLUSH = 256;
+
+    private final long id;
+    private final Channel channel;
+    private final ListenerView listener;
+    private final WireContext context;
+    private final String address;
+    private final SocketWatch watch;
+    private final BlockingCalls calls = new BlockingCalls(this::execute, this::callsChanged);
+    private final Traffic traffic = new Traffic();
+    private final Traffic protocolTraffic;
+    private final CompletableFuture<Void> finished = new CompletableFuture<>();
+    private @Nullable WireHandler handler;
+    private volatile @Nullable WireClient client;
+    private volatile @Nullable CloseReason closeReason;
+    private boolean paused;
+    private boolean loggingIn;
+    private boolean unregistered;
+
+    WireConnection(long id, Channel channel, ListenerView listener, WireContext context) {
+        this.id = id;
+        this.channel = channel;
+        this.listener = listener;
+        this.context = context;
+        address = NetUtil.toAddressString(((InetSocketAddress) channel.remoteAddress()).getAddress());
+        protocolTraffic = context.registry().traffic(listener.protocol());
+        watch = new SocketWatch(this, context.settings());
+    }
+
+    void start(WireProtocol protocol) {
+        channel.pipeline().addLast(new FlushConsolidationHandler(WRITES_PER_FLUSH, true), watch);
+        try {
+            handler = protocol.accept(this);
+        } finally {
+            channel.pipeline().addLast(new PipelineEnd());
+        }
+    }
+
+    public Channel channel() {
+        return channel;
+    }
+
+    public WireContext context() {
+        return context;
+    }
+
+    /** Queues a task for the event loop; an exception in it closes the connection. Any thread. */
+    public void execute(Runnable task) {
+        try {
+            channel.eventLoop().execute(() -> {
+                try {
+                    task.run();
+                } catch (RuntimeException e) {
+                    fail(e);
+                }
+            });
+        } catch (RejectedExecutionException stopped) {
+            LOG.log(Level.DEBUG, "A task arrived after the listeners had stopped", stopped);
+        }
+    }
+
+    /** Runs work on a worker thread after this connection's earlier work. The callbacks run on the event loop, even after a close. */
+    public <T> void blocking(Supplier<T> work, Consumer<T> then, Consumer<BrokerException> failed) {
+        calls.add(context.blocking(), work, then, failed);
+    }
+
+    /** The same for work without a result, whose failure is only logged. */
+    public void blocking(Runnable cleanup) {
+        blocking(
+                () -> {
+                    cleanup.run();
+                    return true;
+                },
+                done -> {},
+                failure -> log(Level.WARNING, "could not clean up: " + failure.getMessage()));
+    }
+
+    /**
+     * Authenticates the client; reading pauses meanwhile. Neither callback runs if the connection closes first.
+     *
+     * @param user a user name, {@code vpn:<name>:<user>}, or null
+     * @param refused gets {@code UNAUTHORIZED} for bad credentials and {@code ACCESS_DENIED} or {@code NOT_FOUND} for a VPN that the
+     *     user cannot use; any other code means that the broker is unavailable
+     */
+    public void login(
+            @Nullable String user,
+            @Nullable String password,
+            Consumer<WireClient> then,
+            Consumer<BrokerException> refused) {
+        loggingIn = true;
+        calls.add(
+                context.threads().logins(),
+                () -> context.logins().login(user == null ? "" : user, password, address),
+                admitted -> afterLogin(() -> {
+                    client = admitted;
+                    then.accept(admitted);
+                }),
+                failure -> afterLogin(() -> refused.accept(failure)));
+    }
+
+    private void afterLogin(Runnable callback) {
+        loggingIn = false;
+        if (isOpen()) {
+            callback.run();
+        }
+    }
+
+    boolean isLoggedIn() {
+        return client != null;
+    }
+
+    /** Ends the handshake, lists the connection for administrators, and returns the VPN under the client's name. */
+    public MessageVpn opened(String clientId) {
+        WireClient admitted = Objects.requireNonNull(client, "The client has not logged in");
+        watch.handshakeCompleted();
+        if (isOpen()) {
+            context.registry()
+                    .connectionOpened(
+                            new ConnectionView(
+                                    id,
+                                    listener,
+                                    admitted.vpnName(),
+                                    clientId,
+                                    admitted.identity(),
+                                    context.clock().instant(),
+                                    traffic),
+                            () -> disconnect(CloseReason.ADMINISTRATOR, "Disconnected by an administrator"));
+        }
+        return admitted.vpn().named(clientId);
+    }
+
+    /** Disconnects a client that would no longer be admitted. Worker threads only. */
+    void recheckAdmission() {
+        WireClient admitted = client;
+        try {
+            if (admitted != null) {
+                context.logins().admit(admitted.vpnName(), admitted.identity());
+            }
+        } catch (BrokerException e) {
+            disconnect(
+                    e.code() == ErrorCode.ACCESS_DENIED ? CloseReason.LOGIN_REFUSED : CloseReason.UNAVAILABLE,
+                    String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Disconnects the client when it has been silent for this long; zero for never. */
+    public void idleTimeout(Duration limit) {
+        watch.idleTimeout(limit);
+    }
+
+    /** Applies or lifts TCP back-pressure. The idle timeout does not run during a pause. */
+    public void pauseReading(boolean pause) {
+        paused = pause;
+        updateReading();
+    }
+
+    private void callsChanged() {
+        updateReading();
+        if (unregistered && calls.size() == 0) {
+            finished.complete(null);
+        }
+    }
+
+    private void updateReading() {
+        boolean read = !paused && !loggingIn && calls.size() < MAX_WAITING_CALLS;
+        if (channel.isOpen() && read != channel.config().isAutoRead()) {
+            watch.resetIdleTime();
+            channel.config().setAutoRead(read);
+        }
+    }
+
+    /** Takes bytes from the broker-wide buffer budget until {@link #release} or the close. On false, the caller must disconnect. */
+    public boolean reserve(long bytes) {
+        return !unregistered && context.budget().reserve(this, bytes);
+    }
+
+    public void release(long bytes) {
+        context.budget().release(this, bytes);
+    }
+
+    public void disconnectOverBudget() {
+        disconnect(
+                CloseReason.LIMIT_EXCEEDED, WireKeys.BUFFER_SIZE + " is used up, and this connection holds the most");
+    }
+
+    public void messageReceived() {
+        count(Traffic::receivedMessages, 1);
+    }
+
+    public void messageSent() {
+        count(Traffic::sentMessages, 1);
+    }
+
+    void count(Function<Traffic, LongAdder> counter, long amount) {
+        counter.apply(traffic).add(amount);
+        counter.apply(protocolTraffic).add(amount);
+    }
+
+    /** Tells the client why and closes the socket. Any thread; only the first call has an effect. */
+    public void disconnect(CloseReason reason, String detail) {
+        if (!channel.eventLoop().inEventLoop()) {
+            execute(() -> disconnect(reason, detail));
+        } else if (isOpen()) {
+            closeReason = reason;
+            boolean routine = reason == CloseReason.CLIENT_CLOSED
+                    || reason == CloseReason.CONNECTION_LOST
+                    || reason == CloseReason.SHUTDOWN;
+            log(routine ? Level.DEBUG : Level.INFO, "closed (" + reason.slug() + "): " + detail);
+            try {
+                if (handler != null) {
+                    handler.sayGoodbye(reason, detail);
+                }
+            } finally {
+                closeAfterFlush();
+            }
+        }
+    }
+
+    /** A peer that does not read gets one second. */
+    private void closeAfterFlush() {
+        channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+        Future<?> deadline = channel.eventLoop()
+                .schedule(
+                        () -> {
+                            channel.close();
+                        },
+                        1,
+                        TimeUnit.SECONDS);
+        channel.closeFuture().addListener(closed -> deadline.cancel(false));
+    }
+
+    /** Any thread. */
+    public boolean isOpen() {
+        return closeReason == null && channel.isOpen();
+    }
+
+    /** The reason given to {@link #disconnect}, or else {@code CONNECTION_LOST}. */
+    public CloseReason closeReason() {
+        return Objects.requireNonNullElse(closeReason, CloseReason.CONNECTION_LOST);
+    }
+
+    /** Completes when the socket is closed and its clean-up has run. */
+    CompletableFuture<Void> finished() {
+        return finished;
+    }
+
+    private void fail(Throwable cause) {
+        if (cause instanceof IOException) {
+            disconnect(CloseReason.CONNECTION_LOST, cause.toString());
+        } else if (cause.getCause() instanceof NotSslRecordException) {
+            // The exception's text may quote the received bytes, including a password.
+            disconnect(CloseReason.PROTOCOL_ERROR, "This port requires TLS");
+        } else if (cause instanceof DecoderException) {
+            disconnect(CloseReason.PROTOCOL_ERROR, String.valueOf(cause.getMessage()));
+        } else {
+            LOG.log(Level.ERROR, listener.protocol() + " connection " + id + " failed", cause);
+            disconnect(CloseReason.INTERNAL_ERROR, INTERNAL_ERROR);
+        }
+    }
+
+    private void log(Level level, String event) {
+        LOG.log(
+                level,
+                () -> listener.protocol() + " connection " + id + " from " + address + " "
+                        + event.substring(0, Math.min(event.length(), 1000))
+                                .replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?"));
+    }
+
+    private final class PipelineEnd extends ChannelInboundHandlerAdapter {
+        @Override
+        public void exceptionCaught(ChannelHandlerContext ignored, Throwable cause) {
+            fail(cause);
+        }
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext ignored, Object event) {
+            if (event instanceof SslHandshakeCompletionEvent handshake && !handshake.isSuccess()) {
+                fail(new DecoderException(handshake.cause()));
+            }
+        }
+
+        @Override
+        public void handlerRemoved(ChannelHandlerContext ignored) {
+            unregistered = true;
+            release(Long.MAX_VALUE);
+            context.registry().connectionClosed(id, listener.protocol(), closeReason());
+            callsChanged();
+        }
+    }
+}

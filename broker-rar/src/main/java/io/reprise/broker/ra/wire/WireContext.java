@@ -1,0 +1,102 @@
+package io.reprise.broker.ra.wire;
+
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.wire.WireRegistry;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+
+/** The services that all connections share. Thread-safe. */
+public final class WireContext {
+    private final Broker broker;
+    private final WireSettings settings;
+    private final WireHost host;
+    private final WireThreads threads;
+    private final WireRegistry registry;
+    private final BufferBudget budget;
+    private final Logins logins;
+
+    WireContext(Broker broker, WireSettings settings, WireHost host) {
+        this.broker = broker;
+        this.settings = settings;
+        this.host = host;
+        registry = broker.shared(WireRegistry.class, WireRegistry::new);
+        budget = new BufferBudget(settings.bufferBytes());
+        logins = new Logins(broker, settings.anonymousUsername(), host.suspended());
+        threads = WireThreads.start(host.threads());
+    }
+
+    public Broker broker() {
+        return broker;
+    }
+
+    public WireSettings settings() {
+        return settings;
+    }
+
+    public InstantSource clock() {
+        return host.clock();
+    }
+
+    /** Runs on the event loops, so its tasks must not block. */
+    public ScheduledExecutorService timer() {
+        return threads.loops();
+    }
+
+    /** The pool for calls that may wait for the database. */
+    public Executor blocking() {
+        return threads.workers();
+    }
+
+    /**
+     * Checks that a client may create another endpoint. Blocks.
+     *
+     * @throws BrokerException {@code SUBSCRIPTION_LIMIT}
+     */
+    public void requireEndpointAllowance(WireClient client) {
+        VpnAdministration vpn = broker.administration(client.vpnName());
+        int limit = settings.maxEndpointsPerUser();
+        int total = Arrays.stream(EndpointKind.values())
+                .mapToInt(vpn::endpointCount)
+                .sum();
+        if (total < limit) {
+            return;
+        }
+        String user = client.identity().username();
+        long owned = Arrays.stream(EndpointKind.values())
+                .flatMap(kind -> vpn.endpoints(kind, "", total).stream())
+                .filter(endpoint -> user.equals(endpoint.settings().get(EndpointAttributes.OWNER)))
+                .count();
+        if (owned >= limit) {
+            throw new BrokerException(
+                    ErrorCode.SUBSCRIPTION_LIMIT,
+                    "User '" + user + "' owns " + owned + " endpoints; " + WireKeys.MAX_ENDPOINTS + " is " + limit);
+        }
+    }
+
+    WireHost host() {
+        return host;
+    }
+
+    WireThreads threads() {
+        return threads;
+    }
+
+    WireRegistry registry() {
+        return registry;
+    }
+
+    BufferBudget budget() {
+        return budget;
+    }
+
+    Logins logins() {
+        return logins;
+    }
+}

@@ -1,0 +1,9 @@
+package io.reprise.broker.ra.wire;
+
+import io.reprise.broker.model.wire.CloseReason;
+
+/** The protocol's side of one connection. */
+public interface WireHandler {
+    /** Writes the protocol's closing packet, if it has one. Called at most once, on the event loop. */
+    void sayGoodbye(CloseReason reason, String detail);
+}

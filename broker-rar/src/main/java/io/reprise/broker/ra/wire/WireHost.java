@@ -1,0 +1,39 @@
+package io.reprise.broker.ra.wire;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import java.security.NoSuchAlgorithmException;
+import java.time.InstantSource;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import javax.net.ssl.SSLContext;
+
+/**
+ * What the listeners need from the process that runs them.
+ *
+ * @param sslContexts finds a TLS context by name, or throws a {@code BrokerException}
+ * @param suspended whether the server currently refuses work; may block
+ */
+public record WireHost(
+        ThreadFactory threads,
+        int portOffset,
+        Function<String, SSLContext> sslContexts,
+        BooleanSupplier suspended,
+        InstantSource clock) {
+    /** A JVM without an application server. Its only TLS context is {@code default}, the JVM's own. */
+    public static WireHost plain(ThreadFactory threads) {
+        return new WireHost(threads, 0, WireHost::jvmContext, () -> false, InstantSource.system());
+    }
+
+    private static SSLContext jvmContext(String name) {
+        if (!name.equals("default")) {
+            throw BrokerException.refused(ErrorCode.NOT_FOUND, "TLS context outside a server", name, "default");
+        }
+        try {
+            return SSLContext.getDefault();
+        } catch (NoSuchAlgorithmException e) {
+            throw new BrokerException(ErrorCode.NOT_FOUND, "The JVM's TLS context cannot be loaded: " + e, e);
+        }
+    }
+}

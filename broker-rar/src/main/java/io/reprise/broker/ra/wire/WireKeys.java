@@ -1,0 +1,108 @@
+package io.reprise.broker.ra.wire;
+
+import io.reprise.broker.model.settings.Attribute;
+import io.reprise.broker.model.settings.AttributeList;
+import io.reprise.broker.model.settings.AttributeType;
+import io.reprise.broker.model.wire.Protocol;
+import java.util.List;
+
+/** Declares the listeners' system properties; {@code docs/listener-settings.md} is generated from here. */
+final class WireKeys {
+    static final String PREFIX = "reprise.wire.";
+    static final AttributeList ALL = new AttributeList("listener configuration");
+
+    static final List<Port> PORTS = List.of(
+            port(Protocol.AMQP, false, 5672),
+            port(Protocol.AMQP, true, 5671),
+            port(Protocol.MQTT, false, 1883),
+            port(Protocol.MQTT, true, 8883));
+    static final Attribute<String> ADDRESS = text("address", "127.0.0.1", "Address to listen on; `0.0.0.0` for all.");
+    static final Attribute<Boolean> ALLOW_PLAIN_TEXT =
+            flag("allowPlainText", "Allows listeners without TLS on an address other than loopback.");
+    static final Attribute<String> SSL_CONTEXT =
+            text("sslContext", "", "The Elytron `server-ssl-context` of the TLS listeners.");
+    static final Attribute<String> ANONYMOUS_USERNAME = text(
+            "anonymousUsername", "", "Client username of clients without credentials. If empty, they are refused.");
+    static final Attribute<Long> MAX_CONNECTIONS =
+            number("maxConnections", 1, 1_000_000, "", 10_000, "Open sockets on all listeners together.");
+    static final Attribute<Long> LOGIN_TIMEOUT = number(
+            "loginTimeout", 10, 600_000, "ms", 10_000, "Time from connecting to the end of the protocol's handshake.");
+    static final Attribute<Long> MAX_LOGIN_SIZE =
+            number("maxLoginSize", 1, 65_536, "KiB", 64, "Data that a client may send before it has logged in.");
+    static final Attribute<Long> IDLE_TIMEOUT = number(
+            "idleTimeout",
+            100,
+            3_600_000,
+            "ms",
+            60_000,
+            "How long an AMQP client may be silent, and how long any client may stop reading.");
+    static final Attribute<Long> MAX_LINKS =
+            number("maxLinks", 1, 65_535, "", 256, "AMQP links, AMQP sessions or MQTT subscriptions per connection.");
+    static final Attribute<Long> MAX_UNCONFIRMED =
+            number("maxUnconfirmed", 1, 65_535, "", 256, "Unconfirmed publishes per AMQP link or MQTT connection.");
+    static final Attribute<Long> MAX_MESSAGE_SIZE = number(
+            "maxMessageSize",
+            1_024,
+            268_435_455,
+            "bytes",
+            10_000_000,
+            "Size of an incoming message, as encoded by its protocol.");
+    static final Attribute<Long> BUFFER_SIZE = number(
+            "bufferSize",
+            0,
+            65_536,
+            "MiB",
+            0,
+            "Memory for the buffers of all connections. 0 uses a tenth of the heap.");
+    static final Attribute<Long> MAX_ENDPOINTS = number(
+            "maxEndpointsPerUser",
+            0,
+            1_000_000,
+            "",
+            1_000,
+            "A user who owns this many endpoints in a VPN cannot create more through a listener.");
+    static final Attribute<Long> MAX_FRAME_SIZE =
+            number("amqp.maxFrameSize", 1, 16_384, "KiB", 64, "Size of an AMQP frame.");
+    static final Attribute<Long> SESSION_QUEUE_SIZE =
+            number("mqtt.sessionQueueSize", 1, 1_000_000, "MB", 100, "Quota of a new MQTT session queue.");
+    static final Attribute<Long> SESSION_EXPIRY = number(
+            "mqtt.sessionExpiry",
+            1,
+            4_294_967_295L,
+            "s",
+            604_800,
+            "Longest time for which an offline MQTT session is kept.");
+
+    record Port(Protocol protocol, boolean tls, Attribute<Boolean> enabled, Attribute<Long> number) {}
+
+    private WireKeys() {}
+
+    private static Port port(Protocol protocol, boolean tls, int standard) {
+        String scheme = protocol.slug() + (tls ? "s" : "");
+        return new Port(
+                protocol,
+                tls,
+                flag(
+                        scheme + ".enabled",
+                        "Opens the " + protocol + " listener " + (tls ? "with" : "without") + " TLS."),
+                number(
+                        scheme + ".port",
+                        0,
+                        65_535,
+                        "",
+                        standard,
+                        "Its port, before the server's port offset. 0 picks a free port."));
+    }
+
+    private static Attribute<Boolean> flag(String name, String meaning) {
+        return ALL.declare(PREFIX + name, new AttributeType.Flag(), "", false, meaning);
+    }
+
+    private static Attribute<String> text(String name, String standard, String meaning) {
+        return ALL.declare(PREFIX + name, new AttributeType.Text(189), "", standard, meaning);
+    }
+
+    private static Attribute<Long> number(String name, long min, long max, String unit, long standard, String meaning) {
+        return ALL.declare(PREFIX + name, new AttributeType.Whole(min, max), unit, standard, meaning);
+    }
+}

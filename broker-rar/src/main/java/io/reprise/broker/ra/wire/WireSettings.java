@@ -1,0 +1,146 @@
+package io.reprise.broker.ra.wire;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.settings.Attribute;
+import io.reprise.broker.model.settings.AttributeType;
+import io.reprise.broker.model.settings.AttributeValues;
+import io.reprise.broker.model.wire.ListenerView;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The validated values of {@link WireKeys}. Immutable. */
+public final class WireSettings {
+    private final AttributeValues values;
+
+    private WireSettings(AttributeValues values) {
+        this.values = values;
+    }
+
+    /**
+     * Reads the properties whose names start with {@code reprise.wire.}.
+     *
+     * @throws BrokerException {@code INVALID_PARAMETER}, naming every unknown name and invalid value
+     */
+    public static WireSettings read(Map<?, ?> properties) {
+        Map<String, Object> given = new TreeMap<>();
+        properties.forEach((key, value) -> {
+            if (key instanceof String name && name.startsWith(WireKeys.PREFIX)) {
+                given.put(name, parse(name, String.valueOf(value).strip()));
+            }
+        });
+        WireSettings settings = new WireSettings(WireKeys.ALL.defaults().with(given));
+        settings.listeners().forEach(settings::requireSecure);
+        return settings;
+    }
+
+    private static Object parse(String name, String text) {
+        Attribute<?> key = WireKeys.ALL.named(name);
+        if (key == null || key.type() instanceof AttributeType.Text) {
+            return text;
+        }
+        if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")) {
+            return Boolean.valueOf(text);
+        }
+        return text.matches("[+-]?[0-9]{1,18}") ? Long.valueOf(text) : text;
+    }
+
+    private void requireSecure(ListenerView listener) {
+        if (listener.tls() && sslContext().isEmpty()) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_PARAMETER,
+                    "The " + listener.scheme() + " listener needs " + WireKeys.SSL_CONTEXT);
+        }
+        if (!listener.tls() && !address().isLoopbackAddress() && !values.get(WireKeys.ALLOW_PLAIN_TEXT)) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_PARAMETER,
+                    listener.uri() + " would receive passwords unencrypted. Use TLS, or set "
+                            + WireKeys.ALLOW_PLAIN_TEXT);
+        }
+    }
+
+    private InetAddress address() {
+        String address = values.get(WireKeys.ADDRESS);
+        try {
+            return InetAddress.getAllByName(address)[0];
+        } catch (UnknownHostException e) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_PARAMETER, WireKeys.ADDRESS + " '" + address + "' cannot be resolved", e);
+        }
+    }
+
+    /** The enabled listeners, with their configured ports. */
+    public List<ListenerView> listeners() {
+        return WireKeys.PORTS.stream()
+                .filter(port -> values.get(port.enabled()))
+                .map(port -> new ListenerView(
+                        port.protocol(), port.tls(), address().getHostAddress(), number(port.number())))
+                .toList();
+    }
+
+    String sslContext() {
+        return values.get(WireKeys.SSL_CONTEXT);
+    }
+
+    /** Empty if clients must authenticate. */
+    public String anonymousUsername() {
+        return values.get(WireKeys.ANONYMOUS_USERNAME);
+    }
+
+    int maxConnections() {
+        return number(WireKeys.MAX_CONNECTIONS);
+    }
+
+    Duration loginTimeout() {
+        return Duration.ofMillis(values.get(WireKeys.LOGIN_TIMEOUT));
+    }
+
+    int maxLoginBytes() {
+        return number(WireKeys.MAX_LOGIN_SIZE) * 1024;
+    }
+
+    public Duration idleTimeout() {
+        return Duration.ofMillis(values.get(WireKeys.IDLE_TIMEOUT));
+    }
+
+    public int maxLinks() {
+        return number(WireKeys.MAX_LINKS);
+    }
+
+    public int maxUnconfirmed() {
+        return number(WireKeys.MAX_UNCONFIRMED);
+    }
+
+    public int maxMessageBytes() {
+        return number(WireKeys.MAX_MESSAGE_SIZE);
+    }
+
+    public long bufferBytes() {
+        long mebibytes = values.get(WireKeys.BUFFER_SIZE);
+        return mebibytes == 0 ? Runtime.getRuntime().maxMemory() / 10 : mebibytes << 20;
+    }
+
+    int maxEndpointsPerUser() {
+        return number(WireKeys.MAX_ENDPOINTS);
+    }
+
+    public int maxFrameBytes() {
+        return number(WireKeys.MAX_FRAME_SIZE) * 1024;
+    }
+
+    public int sessionQueueMegabytes() {
+        return number(WireKeys.SESSION_QUEUE_SIZE);
+    }
+
+    public Duration sessionExpiry() {
+        return Duration.ofSeconds(values.get(WireKeys.SESSION_EXPIRY));
+    }
+
+    private int number(Attribute<Long> key) {
+        return Math.toIntExact(values.get(key));
+    }
+}
