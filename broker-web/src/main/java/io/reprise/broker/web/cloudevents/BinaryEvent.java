@@ -3,7 +3,7 @@ package io.reprise.broker.web.cloudevents;
 import io.reprise.broker.web.request.HeaderText;
 import io.reprise.broker.web.request.Problems;
 import jakarta.ws.rs.core.MultivaluedMap;
-import java.io.ByteArrayOutputStream;
+import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -69,22 +69,16 @@ public final class BinaryEvent {
     }
 
     private static Optional<String> percentDecoded(String text) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(text.length());
-        for (int at = 0; at < text.length(); ) {
-            int point = text.codePointAt(at);
-            if (point == '%') {
-                Optional<Integer> octet = octet(text, at + 1);
-                if (octet.isEmpty()) {
-                    return Optional.empty();
-                }
-                bytes.write(octet.get());
-                at += 3;
-            } else {
-                bytes.writeBytes(Character.toString(point).getBytes(StandardCharsets.UTF_8));
-                at += Character.charCount(point);
-            }
+        // Decoded as Latin-1, because URLDecoder would silently replace malformed UTF-8.
+        String octets =
+                new String(text.replace("+", "%2B").getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+        try {
+            ByteBuffer bytes =
+                    StandardCharsets.ISO_8859_1.encode(URLDecoder.decode(octets, StandardCharsets.ISO_8859_1));
+            return Optional.of(StandardCharsets.UTF_8.newDecoder().decode(bytes).toString());
+        } catch (IllegalArgumentException | CharacterCodingException malformed) {
+            return Optional.empty();
         }
-        return utf8(bytes.toByteArray());
     }
 
     /** The value as a header has it [§3.1.3.2]: what is not printable ASCII, a space, a quotation mark and a percent sign are encoded. */
@@ -95,25 +89,5 @@ public final class BinaryEvent {
             text.append(plain ? String.valueOf((char) octet) : String.format(Locale.ROOT, "%%%02X", octet & 0xFF));
         }
         return text.toString();
-    }
-
-    private static Optional<Integer> octet(String text, int at) {
-        if (at + 2 > text.length()) {
-            return Optional.empty();
-        }
-        int high = Character.digit(text.charAt(at), 16);
-        int low = Character.digit(text.charAt(at + 1), 16);
-        return high < 0 || low < 0 ? Optional.empty() : Optional.of(16 * high + low);
-    }
-
-    private static Optional<String> utf8(byte[] bytes) {
-        try {
-            return Optional.of(StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString());
-        } catch (CharacterCodingException otherBytes) {
-            return Optional.empty();
-        }
     }
 }
