@@ -2,6 +2,7 @@ package io.reprise.broker.model.access;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
@@ -22,15 +23,28 @@ public record AddressRange(String text, byte[] start, int prefixBits) {
     }
 
     private static byte[] bytes(String address, String text) {
-        // Digits, colons and dots alone: a host's name would be looked up.
-        if (!address.matches("[0-9.]+|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*")) {
+        // InetAddress looks up anything that is not a valid literal, unless it is in brackets.
+        boolean ipv6 = address.matches("[0-9A-Fa-f.]*:[0-9A-Fa-f:.]*");
+        if (!ipv6 && !isIpv4(address)) {
             throw refused(text);
         }
         try {
-            return InetAddress.getByName(address).getAddress();
+            return InetAddress.getByName(ipv6 ? "[" + address + "]" : address).getAddress();
         } catch (UnknownHostException notAnAddress) {
             throw refused(text);
         }
+    }
+
+    /** As in {@link InetAddress}, the last part fills the remaining bytes: 10.1 is 10.0.0.1. */
+    static boolean isIpv4(String address) {
+        if (address.length() > 15 || !address.matches("([0-9]+\\.){0,3}[0-9]+")) {
+            return false;
+        }
+        long[] parts = Arrays.stream(address.split("\\.", -1))
+                .mapToLong(Long::parseLong)
+                .toArray();
+        int last = parts.length - 1;
+        return Arrays.stream(parts, 0, last).allMatch(part -> part < 256) && parts[last] < 1L << (32 - 8 * last);
     }
 
     private static int length(String text, String digits, int most) {
@@ -57,17 +71,11 @@ public record AddressRange(String text, byte[] start, int prefixBits) {
         } catch (BrokerException none) {
             return false;
         }
-        return given.length == start.length && samePrefix(given);
+        return given.length == start.length && prefix(given).equals(prefix(start));
     }
 
-    private boolean samePrefix(byte[] given) {
-        for (int bit = 0; bit < prefixBits; bit++) {
-            int mask = 0x80 >> (bit % 8);
-            if ((given[bit / 8] & mask) != (start[bit / 8] & mask)) {
-                return false;
-            }
-        }
-        return true;
+    private BigInteger prefix(byte[] address) {
+        return new BigInteger(1, address).shiftRight(address.length * 8 - prefixBits);
     }
 
     @Override

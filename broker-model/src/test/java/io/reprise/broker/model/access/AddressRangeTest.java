@@ -33,4 +33,20 @@ class AddressRangeTest {
     void isNothingElse(String text) {
         assertThatThrownBy(() -> AddressRange.of(text)).hasMessageContaining("address range: '" + text + "'");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10.0.0.255, true",
+        "10.1, true",
+        "4294967295, true",
+        "4294967296, false",
+        "10.0.0.256, false",
+        "256.0.0.1, false",
+        "1.2.3.4.5, false",
+        "1..2, false",
+        "1.2.3.4., false"
+    })
+    void tellsLiteralsFromTextThatWouldBeLookedUp(String text, boolean literal) {
+        assertThat(AddressRange.isIpv4(text)).isEqualTo(literal);
+    }
 }

@@ -6,6 +6,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -30,6 +31,10 @@ public final class AllowedTargets {
             Pattern.compile("(\\[[^\\[\\]]+]|[^:\\[\\]]+)(?::(\\d{1,5})(?:-(\\d{1,5}))?)?");
     private static final Pattern NAME_FORM = Pattern.compile("[a-z0-9_.-]*[a-z_][a-z0-9_.-]*");
 
+    /** The hexadecimal prefixes of IPv4-compatible, mapped, translated, NAT64 and 6to4 addresses, then the IPv4 address. */
+    private static final Pattern EMBEDDED_IPV4 =
+            Pattern.compile("(?:0{24}|0{20}ffff|0{16}ffff0000|0064ff9b0{16}|2002)(.{8}).*");
+
     private final List<Entry> entries;
 
     private AllowedTargets(List<Entry> entries) {
@@ -48,8 +53,9 @@ public final class AllowedTargets {
                 return false;
             }
             return range == null
-                    ? host.equals(name.toLowerCase(Locale.ROOT)) && !isNear(address)
-                    : range.contains(address.getHostAddress().replaceFirst("%.*", "")) && isMeant(range, address);
+                    ? host.equals(name.toLowerCase(Locale.ROOT)) && !isNear(unwrapped(address))
+                    : range.contains(address.getHostAddress().replaceFirst("%.*", ""))
+                            && isMeant(range, unwrapped(address));
         }
     }
 
@@ -60,16 +66,24 @@ public final class AllowedTargets {
 
     /** Near addresses are allowed by a range of near ones alone: 0.0.0.0/0 does not mean the server itself. */
     private static boolean isMeant(AddressRange range, InetAddress address) {
-        InetAddress start = address(range);
+        InetAddress start = unwrapped(address(range.start()));
         return (!address.isLoopbackAddress() || start.isLoopbackAddress())
                 && (!address.isLinkLocalAddress() || start.isLinkLocalAddress());
     }
 
-    private static InetAddress address(AddressRange range) {
+    /** Returns the IPv4 address that an IPv6 address embeds, or else the address itself. */
+    private static InetAddress unwrapped(InetAddress address) {
+        Matcher embedded = EMBEDDED_IPV4.matcher(HexFormat.of().formatHex(address.getAddress()));
+        return !address.isLoopbackAddress() && embedded.matches()
+                ? address(HexFormat.of().parseHex(embedded.group(1)))
+                : address;
+    }
+
+    private static InetAddress address(byte[] bytes) {
         try {
-            return InetAddress.getByAddress(range.start());
+            return InetAddress.getByAddress(bytes);
         } catch (UnknownHostException impossible) {
-            throw new IllegalStateException(range.text(), impossible);
+            throw new IllegalStateException(impossible);
         }
     }
 
@@ -119,8 +133,8 @@ public final class AllowedTargets {
      * @param address to which that leads now
      */
     public boolean allows(String host, InetAddress address, int port) {
-        return !address.isAnyLocalAddress()
-                && !address.isMulticastAddress()
+        return !unwrapped(address).isAnyLocalAddress()
+                && !unwrapped(address).isMulticastAddress()
                 && entries.stream().anyMatch(entry -> entry.allows(host, address, port));
     }
 }

@@ -34,6 +34,8 @@ class AllowedTargetsTest {
         "[fd00::/8]:80, a.example, fd00::1, 80, true",
         "[::1], a.example, ::1, 80, true",
         "[::/0], a.example, ::1, 80, false",
+        "[::/0], a.example, 64:ff9b::192.0.2.1, 80, true",
+        "[::127.0.0.1], a.example, ::127.0.0.1, 80, true",
         "127.0.0.1, a.example, ::ffff:127.0.0.1, 80, true",
     })
     void looksAtTheAddressThatIsConnectedTo(String list, String host, String address, int port, boolean allowed)
@@ -56,6 +58,13 @@ class AllowedTargetsTest {
                 "169.254.1.1",
                 "::ffff:169.254.1.1",
                 "fe80::1",
+                "::127.0.0.1",
+                "::169.254.1.1",
+                "::224.0.0.1",
+                "::ffff:0:127.0.0.1",
+                "64:ff9b::127.0.0.1",
+                "64:ff9b::169.254.1.1",
+                "2002:7f00:1::",
                 "224.0.0.1"
             })
     void neitherANameNorAnOpenRangeAllowsALocalAddress(String literal) throws UnknownHostException {
