@@ -52,6 +52,7 @@
     <version.resteasy>6.2.15.Final</version.resteasy>
     <!-- The API by which a security domain is asked; the server has it. -->
     <version.elytron>2.8.2.Final</version.elytron>
+    <version.msc>1.5.6.Final</version.msc>
     <!-- As in version.wildfly, where the subsystem is there. -->
     <version.microprofile.health>4.0.1</version.microprofile.health>
     <!-- As resteasy-undertow has it. -->
@@ -97,6 +98,7 @@
     <test.timeout>5m</test.timeout>
     <!-- A number, or "random" -->
     <reprise.seed>1</reprise.seed>
+    <campaign.fuzz>3000</campaign.fuzz>
   </properties>
 
   <dependencyManagement>
@@ -325,6 +327,22 @@
         <version>${version.elytron}</version>
       </dependency>
       <dependency>
+        <groupId>org.wildfly.security</groupId>
+        <artifactId>wildfly-elytron-credential-store</artifactId>
+        <version>${version.elytron}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jboss.msc</groupId>
+        <artifactId>jboss-msc</artifactId>
+        <version>${version.msc}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
         <groupId>org.wildfly.arquillian</groupId>
         <artifactId>wildfly-arquillian-container-managed</artifactId>
         <version>${version.wildfly.arquillian}</version>
@@ -472,6 +490,7 @@
             <runOrder>alphabetical</runOrder>
             <systemPropertyVariables>
               <reprise.seed>${reprise.seed}</reprise.seed>
+              <campaign.fuzz>${campaign.fuzz}</campaign.fuzz>
               <!-- Otherwise each static call of jakarta.json.Json searches the whole class path for a provider -->
               <jakarta.json.provider>org.eclipse.parsson.JsonProviderImpl</jakarta.json.provider>
               <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
@@ -620,6 +639,7 @@
         <test.forks>1</test.forks>
         <test.timeout>6h</test.timeout>
         <reprise.seed>random</reprise.seed>
+        <campaign.fuzz>1000000</campaign.fuzz>
       </properties>
     </profile>
     <profile>

@@ -36,6 +36,16 @@
       <artifactId>wildfly-elytron-auth-server</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.wildfly.security</groupId>
+      <artifactId>wildfly-elytron-credential-store</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.jboss.msc</groupId>
+      <artifactId>jboss-msc</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Of the server, where it has MicroProfile Health; elsewhere what needs it is not loaded -->
     <dependency>
       <groupId>org.eclipse.microprofile.health</groupId>

@@ -22,6 +22,8 @@
     <dependencies>
       <!-- Asks the application's security domain about users of beans (SecurityDomainCredentials). -->
       <module name="org.wildfly.security.elytron"/>
+      <!-- Finds the credential store for webhooks (ElytronSecrets). -->
+      <module name="org.jboss.msc"/>
     </dependencies>
   </sub-deployment>
 </jboss-deployment-structure>

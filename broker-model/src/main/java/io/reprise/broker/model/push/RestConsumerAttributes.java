@@ -89,6 +89,15 @@ public final class RestConsumerAttributes {
             "",
             "The header's value, for `http-header`. Write-only.");
 
+    public static final Attribute<String> CREDENTIAL_NAME = ALL.declare(
+            "authenticationCredentialName",
+            new AttributeType.Form(
+                    Pattern.compile("[A-Za-z0-9._-]{0,100}"),
+                    "at most 100 letters, digits, dots, hyphens and underscores"),
+            "",
+            "",
+            "Names a secret in the server's credential store, used instead of the password or header value.");
+
     static {
         Map.of(
                         "httpMethod", "post",

@@ -14,6 +14,7 @@ import java.util.concurrent.Executor;
 record PushServices(
         HttpPoster poster,
         HostResolver resolver,
+        SecretSource secrets,
         AllowedTargets allowed,
         Executor executor,
         InstantSource clock,

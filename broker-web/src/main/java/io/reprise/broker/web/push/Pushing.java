@@ -58,6 +58,7 @@ public final class Pushing implements ServletContextListener {
                         Objects.requireNonNull(threads, "not injected"),
                         WebSettings.read(System.getProperties()).allowedTargets(),
                         InetAddress::getAllByName,
+                        ElytronSecrets::read,
                         InstantSource.system()));
     }
 
@@ -68,6 +69,7 @@ public final class Pushing implements ServletContextListener {
             ThreadFactory threads,
             AllowedTargets allowed,
             HostResolver resolver,
+            SecretSource secrets,
             InstantSource clock) {}
 
     /** The same with parts of one's own. */
@@ -117,6 +119,7 @@ public final class Pushing implements ServletContextListener {
         return new PushServices(
                 made,
                 parts.resolver(),
+                parts.secrets(),
                 parts.allowed(),
                 parts.work(),
                 parts.clock(),

@@ -4,18 +4,16 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.PushFigures;
 import io.reprise.broker.model.object.ObjectView;
-import io.reprise.broker.model.push.AuthenticationScheme;
 import io.reprise.broker.model.push.RestConsumerAttributes;
 import io.reprise.broker.model.settings.AttributeValues;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +28,7 @@ final class Target {
     private final AttributeValues settings;
     private final PushServices services;
     private final PushFigures figures;
+    private final TargetCredentials credentials;
     private boolean down;
     private long leftAloneUntilMillis;
     private String lastReason = "";
@@ -41,6 +40,7 @@ final class Target {
         this.view = view;
         this.settings = view.values();
         this.services = services;
+        this.credentials = new TargetCredentials(settings, services.secrets());
         this.figures = services.board().of(vpn, view.name());
     }
 
@@ -89,9 +89,11 @@ final class Target {
     private @Nullable InetAddress address() {
         String host = settings.get(RestConsumerAttributes.REMOTE_HOST);
         int port = Math.toIntExact(settings.get(RestConsumerAttributes.REMOTE_PORT));
-        String missing = missing(host);
-        if (!missing.isEmpty()) {
-            unreachable(missing + " is empty");
+        Optional<String> problem = host.isEmpty()
+                ? Optional.of(RestConsumerAttributes.REMOTE_HOST.name() + " is empty")
+                : credentials.refresh(services.clock().instant());
+        if (problem.isPresent()) {
+            unreachable(problem.get());
             return null;
         }
         try {
@@ -110,17 +112,6 @@ final class Target {
             unreachable("no address of host " + host);
         }
         return null;
-    }
-
-    private String missing(String host) {
-        if (host.isEmpty()) {
-            return RestConsumerAttributes.REMOTE_HOST.name();
-        }
-        boolean byHeader =
-                settings.get(RestConsumerAttributes.AUTHENTICATION_SCHEME) == AuthenticationScheme.HTTP_HEADER;
-        return byHeader && settings.get(RestConsumerAttributes.HEADER).isEmpty()
-                ? RestConsumerAttributes.HEADER.name()
-                : "";
     }
 
     /** It answered, or at least took a request. */
@@ -198,7 +189,7 @@ final class Target {
     /** A message as a request to it. */
     PostRequest request(InetAddress address, String path, Delivery delivery) {
         List<Map.Entry<String, String>> headers = new ArrayList<>(MessageRequest.headers(delivery));
-        authenticate(headers);
+        credentials.header().ifPresent(headers::add);
         return new PostRequest(
                 settings.get(RestConsumerAttributes.TLS_ENABLED),
                 settings.get(RestConsumerAttributes.REMOTE_HOST),
@@ -207,21 +198,5 @@ final class Target {
                 path.isEmpty() ? "/" : path,
                 headers,
                 MessageRequest.body(delivery.message()));
-    }
-
-    private void authenticate(List<Map.Entry<String, String>> headers) {
-        switch (settings.get(RestConsumerAttributes.AUTHENTICATION_SCHEME)) {
-            case NONE -> {}
-            case HTTP_BASIC -> {
-                String both = settings.get(RestConsumerAttributes.BASIC_USERNAME) + ":"
-                        + settings.get(RestConsumerAttributes.BASIC_PASSWORD);
-                String coded = Base64.getEncoder().encodeToString(both.getBytes(StandardCharsets.UTF_8));
-                headers.add(Map.entry("Authorization", "Basic " + coded));
-            }
-            case HTTP_HEADER ->
-                headers.add(Map.entry(
-                        settings.get(RestConsumerAttributes.HEADER),
-                        settings.get(RestConsumerAttributes.HEADER_CONTENT)));
-        }
     }
 }

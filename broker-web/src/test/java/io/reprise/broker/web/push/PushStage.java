@@ -18,10 +18,13 @@ import io.reprise.broker.web.TickedExecutor;
 import io.reprise.broker.web.settings.AllowedTargets;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -39,6 +42,7 @@ abstract class PushStage {
     final List<Thread> threads = new CopyOnWriteArrayList<>();
     final Pushing pushing = new Pushing();
     final WebHook hook = new WebHook();
+    final Map<String, String> secrets = new ConcurrentHashMap<>();
 
     void start(String allowed) {
         start(allowed, InetAddress::getAllByName);
@@ -48,8 +52,18 @@ abstract class PushStage {
         pushing.start(
                 engine::observed,
                 new Pushing.Parts(
-                        executor, executor, this::thread, AllowedTargets.parse(allowed), resolver, engine::now));
+                        executor,
+                        executor,
+                        this::thread,
+                        AllowedTargets.parse(allowed),
+                        resolver,
+                        this::secret,
+                        engine::now));
         tick();
+    }
+
+    private String secret(String alias) throws GeneralSecurityException {
+        return Optional.ofNullable(secrets.get(alias)).orElseThrow(() -> new GeneralSecurityException("missing"));
     }
 
     private Thread thread(Runnable task) {

@@ -7,20 +7,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import io.reprise.broker.it.process.FreePort;
+import io.reprise.broker.it.suite.LoopbackCertificate;
+import io.reprise.broker.it.suite.SharedBroker;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.as.controller.client.helpers.Operations;
+import org.jboss.dmr.ModelNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -172,6 +180,89 @@ class HttpPushIT extends ManagementSuite {
                     .allSatisfy(log -> assertThat(Files.readString(log)).doesNotContain(secret));
         }
         as("admin").delete(CONFIG + "restDeliveryPoints/secret");
+    }
+
+    @Test
+    void postsOverTlsToATrustedTargetWithASecretFromTheCredentialStore() throws Exception {
+        createQueue("tls", "'accessType':'exclusive'");
+        List<String> authorizations = new CopyOnWriteArrayList<>();
+        HttpsServer untrusted = tlsTarget(LoopbackCertificate.create(folder.resolve("untrusted.p12")), authorizations);
+        HttpsServer trusted = tlsTarget(SharedBroker.trustedCertificate(), authorizations);
+        ModelNode store = Operations.createAddress("subsystem", "elytron", "credential-store", "reprise-webhooks");
+        try {
+            put(CONFIG + "restDeliveryPoints/tls", "{'enabled':true}");
+            put(CONFIG + "restDeliveryPoints/tls/queueBindings/tls", "{}");
+            tlsConsumer(untrusted);
+            send("tls", "an order");
+            awaitTlsFailure("no running credential store 'reprise-webhooks'");
+            addCredentialStore(store);
+            addSecret(store, untrusted);
+            awaitTlsFailure("PKIX");
+            tlsConsumer(trusted);
+            awaitTlsFailure(trusted.getAddress().getPort() + "/shop': it is not in the credential store");
+            assertThat(authorizations).isEmpty();
+
+            addSecret(store, trusted);
+
+            await().atMost(LONG).until(() -> depth("tls") == 0);
+            assertThat(authorizations)
+                    .containsExactly("Basic "
+                            + Base64.getEncoder().encodeToString("alice:stored".getBytes(StandardCharsets.UTF_8)));
+        } finally {
+            as("admin").delete(CONFIG + "restDeliveryPoints/tls");
+            untrusted.stop(0);
+            trusted.stop(0);
+            ModelNode remove = Operations.createRemoveOperation(store);
+            remove.get("operation-headers", "allow-resource-service-restart").set(true);
+            SharedBroker.management().client().execute(remove);
+        }
+    }
+
+    private static HttpsServer tlsTarget(LoopbackCertificate certificate, List<String> authorizations)
+            throws Exception {
+        HttpsServer target = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
+        target.setHttpsConfigurator(new HttpsConfigurator(certificate.serverContext()));
+        target.createContext("/", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            authorizations.add(exchange.getRequestHeaders().getFirst("Authorization"));
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        });
+        target.start();
+        return target;
+    }
+
+    private static void tlsConsumer(HttpsServer target) {
+        put(
+                CONFIG + "restDeliveryPoints/tls/restConsumers/hook",
+                "{'enabled':true,'remoteHost':'127.0.0.1','remotePort':"
+                        + target.getAddress().getPort()
+                        + ",'tlsEnabled':true,'retryDelay':1,'authenticationScheme':'http-basic',"
+                        + "'authenticationHttpBasicUsername':'alice','authenticationCredentialName':'shop'}");
+    }
+
+    private void addCredentialStore(ModelNode store) {
+        ModelNode add = Operations.createAddOperation(store);
+        add.get("path").set(folder.resolve("webhooks.store").toString());
+        add.get("create").set(true);
+        add.get("credential-reference", "clear-text").set("store-password");
+        SharedBroker.management().call(add);
+    }
+
+    private static void addSecret(ModelNode store, HttpsServer target) {
+        ModelNode add = Operations.createOperation("add-alias", store);
+        add.get("alias").set("https://127.0.0.1:" + target.getAddress().getPort() + "/shop");
+        add.get("secret-value").set("stored");
+        SharedBroker.management().call(add);
+    }
+
+    private static void awaitTlsFailure(String reason) {
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(as("monitor")
+                                .get(MONITOR + "restDeliveryPoints/tls/restConsumers/hook")
+                                .data()
+                                .getString("lastFailureReason"))
+                        .contains(reason));
     }
 
     private static boolean consumerUp(String point) {

@@ -27,7 +27,11 @@ public class SharedBroker implements ServerSetupTask {
 
     static void prepareServer() {
         schema = TestSchema.create();
-        WildFlyServer.create(SuiteServer.settings(ManagedServerSession.BASE_DIRECTORY, schema));
+        Path trustStore =
+                LoopbackCertificate.create(trustedCertificate().keyStore()).keyStore();
+        WildFlyServer.create(SuiteServer.settings(ManagedServerSession.BASE_DIRECTORY, schema)
+                .withProperty("javax.net.ssl.trustStore", trustStore.toString())
+                .withProperty("javax.net.ssl.trustStorePassword", LoopbackCertificate.PASSWORD));
     }
 
     @Override
@@ -72,6 +76,11 @@ public class SharedBroker implements ServerSetupTask {
     /** The schema of the broker and of the application datasources. */
     public static TestSchema database() {
         return Objects.requireNonNull(schema, "Arquillian has not started the server yet");
+    }
+
+    /** Returns the only certificate that the server's JVM trusts. */
+    public static LoopbackCertificate trustedCertificate() {
+        return new LoopbackCertificate(Path.of(ManagedServerSession.BASE_DIRECTORY + ".p12"));
     }
 
     public static Path log() {
