@@ -111,7 +111,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule hasNoCycles =
-            slices().matching("io.reprise.broker.ra.(*)..").should().beFreeOfCycles();
+            slices().matching("io.reprise.broker.ra.(**)").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule noPackageIsADumpingGround =

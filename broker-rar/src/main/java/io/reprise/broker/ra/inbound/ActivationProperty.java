@@ -4,7 +4,7 @@ import io.reprise.broker.model.endpoint.EndpointAttribute;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.replay.ReplayLocation;
-import io.reprise.broker.ra.jms.ReplayWish;
+import io.reprise.broker.ra.jms.options.ReplayWish;
 import io.reprise.broker.ra.live.LiveWish;
 import java.util.Arrays;
 import java.util.List;

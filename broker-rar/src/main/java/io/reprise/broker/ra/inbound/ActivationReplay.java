@@ -5,7 +5,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorKind;
 import io.reprise.broker.model.replay.ReplayRange;
-import io.reprise.broker.ra.jms.ReplayWish;
+import io.reprise.broker.ra.jms.options.ReplayWish;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.InstantSource;

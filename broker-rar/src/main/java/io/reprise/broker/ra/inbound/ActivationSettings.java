@@ -9,7 +9,7 @@ import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.jms.DeserializationAllowList;
-import io.reprise.broker.ra.jms.ReplayWish;
+import io.reprise.broker.ra.jms.options.ReplayWish;
 import io.reprise.broker.ra.live.LiveWish;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,8 +2,9 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.ra.jms.ClientMessageContext;
 import io.reprise.broker.ra.jms.DeserializationAllowList;
-import io.reprise.broker.ra.jms.InboundMessages;
+import io.reprise.broker.ra.jms.message.InboundMessages;
 import jakarta.resource.spi.UnavailableException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -46,7 +47,9 @@ final class Presenter {
         Attempt attempt;
         try {
             attempt = endpoint.deliver(
-                    InboundMessages.of(delivery, allowList), () -> session.present(delivery), settlement::voteRollback);
+                    InboundMessages.of(delivery, new ClientMessageContext(allowList)),
+                    () -> session.present(delivery),
+                    settlement::voteRollback);
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "message " + delivery.msgId() + " could not be handed to the bean", e);
             attempt = Attempt.threw(e);

@@ -4,6 +4,7 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.ra.artemis.ArtemisNames;
+import io.reprise.broker.ra.jms.options.DestinationOptions;
 import org.apache.qpid.jms.JmsDestination;
 import org.apache.qpid.jms.JmsTemporaryDestination;
 

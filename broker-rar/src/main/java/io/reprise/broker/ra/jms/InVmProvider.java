@@ -9,6 +9,19 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.ra.jms.message.BodilessMessage;
+import io.reprise.broker.ra.jms.message.InboundMessages;
+import io.reprise.broker.ra.jms.message.MessageContext;
+import io.reprise.broker.ra.jms.message.MessageFactory;
+import io.reprise.broker.ra.jms.message.OutboundMessages;
+import io.reprise.broker.ra.jms.session.AcknowledgeMode;
+import io.reprise.broker.ra.jms.session.BranchSeat;
+import io.reprise.broker.ra.jms.session.ClientDelivery;
+import io.reprise.broker.ra.jms.session.ClientSession;
+import io.reprise.broker.ra.jms.session.ConnectionResources;
+import io.reprise.broker.ra.jms.session.ConsumerLink;
+import io.reprise.broker.ra.jms.session.ListenerPump;
+import io.reprise.broker.ra.jms.session.SessionWork;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +66,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerPump.Troub
             JmsConnectionInfo connection,
             Executor executor,
             ConnectionSettings settings) {
-        super(vpn.name(), new MessageFactory(settings.allowList()));
+        super(vpn.name(), new MessageFactory(new ClientMessageContext(settings.allowList())));
         this.vpn = vpn;
         this.binding = binding;
         this.connection = connection;
@@ -65,8 +78,8 @@ final class InVmProvider extends ImmediateProvider implements ListenerPump.Troub
         return vpn.browse(EndpointKind.QUEUE, EndpointName.of(queueName).text(), selector);
     }
 
-    DeserializationAllowList allowList() {
-        return settings.allowList();
+    MessageContext messageContext() {
+        return new ClientMessageContext(settings.allowList());
     }
 
     BranchSeat branch() {
@@ -208,8 +221,6 @@ final class InVmProvider extends ImmediateProvider implements ListenerPump.Troub
             }
         } catch (BrokerException e) {
             listener().onFailedMessageSend(envelope, failure(JmsErrors.of(e)));
-        } catch (JMSException e) {
-            listener().onFailedMessageSend(envelope, failure(e));
         }
     }
 
@@ -234,9 +245,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerPump.Troub
             throw refused;
         }
         Message message = (Message) envelope.getPayload();
-        boolean byDefault = settings.sendsDirect()
-                && !OutboundMessages.saysMode(
-                        (MessageFacade) envelope.getMessage().getFacade());
+        boolean byDefault = settings.sendsDirect() && !OutboundMessages.saysMode(envelope.getMessage());
         return byDefault ? message.withDeliveryMode(DeliveryMode.DIRECT) : message;
     }
 
@@ -270,7 +279,12 @@ final class InVmProvider extends ImmediateProvider implements ListenerPump.Troub
     @Override
     public void commit(JmsTransactionInfo transaction, JmsTransactionInfo next, AsyncResult request) {
         markBegun(next);
-        run(request, () -> session(transaction.getSessionId()).work().commit());
+        run(request, () -> {
+            CommitOutcome outcome = session(transaction.getSessionId()).work().commit();
+            if (!(outcome instanceof CommitOutcome.Stored)) {
+                throw JmsErrors.ofCommit(outcome);
+            }
+        });
     }
 
     @Override
@@ -309,7 +323,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerPump.Troub
         envelope.setConsumerId(consumer.getId());
         envelope.setConsumerInfo(consumer);
         envelope.setProviderHint(delivery);
-        envelope.setMessage(BodilessMessage.wrap(InboundMessages.unsealed(delivery.delivery(), settings.allowList())));
+        envelope.setMessage(BodilessMessage.wrap(InboundMessages.unsealed(delivery.delivery(), messageContext())));
         listener().onInboundMessage(envelope);
     }
 
@@ -319,8 +333,8 @@ final class InVmProvider extends ImmediateProvider implements ListenerPump.Troub
     }
 
     @Override
-    public void failed(JMSException why) {
-        listener().onProviderException(failure(why));
+    public void failed(BrokerException why) {
+        listener().onProviderException(failure(JmsErrors.of(why)));
     }
 
     @Override

@@ -5,6 +5,9 @@ import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.ra.artemis.ArtemisNames;
+import io.reprise.broker.ra.jms.message.InboundMessages;
+import io.reprise.broker.ra.jms.options.DestinationOptions;
+import io.reprise.broker.ra.jms.session.StartGate;
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
@@ -132,7 +135,7 @@ class RepriseSession extends SendingSession {
     }
 
     Message received(StoredMessage stored) {
-        return InboundMessages.of(stored, provider.allowList());
+        return InboundMessages.of(stored, provider.messageContext());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.reprise.broker.ra.jms;
 
+import io.reprise.broker.ra.jms.message.ForeignStreams;
+import io.reprise.broker.ra.jms.session.AsyncSends;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;

@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.outbound;
 
-import io.reprise.broker.ra.jms.ConnectionBranch;
+import io.reprise.broker.ra.jms.session.ConnectionBranch;
 import io.reprise.broker.ra.xa.Branch;
 import io.reprise.broker.ra.xa.BranchParticipant;
 import java.util.function.Supplier;

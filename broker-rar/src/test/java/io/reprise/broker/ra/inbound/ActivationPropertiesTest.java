@@ -8,7 +8,7 @@ import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.inbound.ActivationProperty.Support;
-import io.reprise.broker.ra.jms.ReplayWish;
+import io.reprise.broker.ra.jms.options.ReplayWish;
 import jakarta.resource.spi.InvalidPropertyException;
 import java.beans.Introspector;
 import java.beans.PropertyDescriptor;

@@ -10,6 +10,8 @@ import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.ra.fake.SampleDelivery;
+import io.reprise.broker.ra.jms.message.InboundMessages;
+import io.reprise.broker.ra.jms.message.MessageFactory;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.JMSException;
 import jakarta.jms.MapMessage;
@@ -34,7 +36,8 @@ import org.junit.jupiter.api.Test;
 
 /** Messages through the stored form and back: nothing is lost, nothing leaks. */
 final class ConversionTest {
-    private final MessageFactory factory = new MessageFactory(DeserializationAllowList.EVERYTHING);
+    private final MessageFactory factory =
+            new MessageFactory(new ClientMessageContext(DeserializationAllowList.EVERYTHING));
 
     private static Message store(jakarta.jms.Message message) throws JMSException {
         JmsMessage outbound = (JmsMessage) message;
@@ -49,7 +52,8 @@ final class ConversionTest {
     }
 
     private static jakarta.jms.Message receive(Message stored) {
-        return InboundMessages.of(SampleDelivery.of(stored), DeserializationAllowList.EVERYTHING);
+        return InboundMessages.of(
+                SampleDelivery.of(stored), new ClientMessageContext(DeserializationAllowList.EVERYTHING));
     }
 
     private static jakarta.jms.Message roundTrip(jakarta.jms.Message message) throws JMSException {
@@ -191,9 +195,11 @@ final class ConversionTest {
         var allowed = DeserializationAllowList.parse("java.math");
         var others = DeserializationAllowList.parse("java.util, io.example.Order");
 
-        assertThat(((ObjectMessage) InboundMessages.of(SampleDelivery.of(stored), allowed)).getObject())
+        assertThat(((ObjectMessage) InboundMessages.of(SampleDelivery.of(stored), new ClientMessageContext(allowed)))
+                        .getObject())
                 .isEqualTo(new BigDecimal("1.5"));
-        ObjectMessage refused = (ObjectMessage) InboundMessages.of(SampleDelivery.of(stored), others);
+        ObjectMessage refused =
+                (ObjectMessage) InboundMessages.of(SampleDelivery.of(stored), new ClientMessageContext(others));
         assertThatThrownBy(refused::getObject).isInstanceOf(MessageFormatException.class);
     }
 
@@ -240,8 +246,9 @@ final class ConversionTest {
         ((JmsMessage) message).onSend(2_000);
         Message stored = (Message) ((JmsMessage) message).getFacade().encodeMessage();
 
-        var received =
-                InboundMessages.of(new SampleDelivery(stored, 9, 5_100, 7_100, 3), DeserializationAllowList.EVERYTHING);
+        var received = InboundMessages.of(
+                new SampleDelivery(stored, 9, 5_100, 7_100, 3),
+                new ClientMessageContext(DeserializationAllowList.EVERYTHING));
 
         assertThat(received.getJMSDestination()).isEqualTo(new RepriseQueue("orders"));
         assertThat(received.getJMSReplyTo()).isEqualTo(new RepriseTopic("answers/1"));
@@ -277,7 +284,8 @@ final class ConversionTest {
 
     private static long expiration(Message stored, long onEndpointMillis) throws JMSException {
         return InboundMessages.of(
-                        new SampleDelivery(stored, 1, 1_000, onEndpointMillis, 1), DeserializationAllowList.EVERYTHING)
+                        new SampleDelivery(stored, 1, 1_000, onEndpointMillis, 1),
+                        new ClientMessageContext(DeserializationAllowList.EVERYTHING))
                 .getJMSExpiration();
     }
 

@@ -3,6 +3,8 @@ package io.reprise.broker.ra.jms;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.ra.fake.SampleDelivery;
+import io.reprise.broker.ra.jms.message.InboundMessages;
+import io.reprise.broker.ra.jms.message.MessageFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.TextMessage;
 import org.apache.qpid.jms.message.JmsTextMessage;
@@ -20,7 +22,7 @@ public final class MessageCost {
     private MessageCost() {}
 
     public static void main(String[] arguments) throws JMSException {
-        MessageFactory factory = new MessageFactory(DeserializationAllowList.EVERYTHING);
+        MessageFactory factory = new MessageFactory(new ClientMessageContext(DeserializationAllowList.EVERYTHING));
         for (int round = 0; round < 8; round++) {
             measure(
                     "create text message, 3 properties, headers",
@@ -54,7 +56,8 @@ public final class MessageCost {
 
     private static int read(byte[] stored, boolean copied) throws JMSException {
         SampleDelivery delivery = SampleDelivery.of(MessageCodec.decode(stored));
-        TextMessage message = (TextMessage) InboundMessages.of(delivery, DeserializationAllowList.EVERYTHING);
+        TextMessage message = (TextMessage)
+                InboundMessages.of(delivery, new ClientMessageContext(DeserializationAllowList.EVERYTHING));
         if (copied) {
             message = ((JmsTextMessage) message).copy();
         }

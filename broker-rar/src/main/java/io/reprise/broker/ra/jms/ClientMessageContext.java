@@ -1,0 +1,36 @@
+package io.reprise.broker.ra.jms;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.ra.jms.message.MessageContext;
+import jakarta.jms.JMSException;
+import java.io.ObjectInputFilter;
+import org.apache.qpid.jms.JmsDestination;
+
+/** The context of the messages of one connection or bean. */
+public record ClientMessageContext(DeserializationAllowList allowList) implements MessageContext {
+    @Override
+    public JmsDestination destinationOf(TopicName topic) {
+        return Destinations.of(topic);
+    }
+
+    @Override
+    public TopicName topicOf(JmsDestination destination) {
+        return Destinations.topicOf(destination);
+    }
+
+    @Override
+    public JmsDestination canonical(JmsDestination destination) {
+        return Destinations.ours(destination);
+    }
+
+    @Override
+    public ObjectInputFilter objectFilter() {
+        return allowList.filter();
+    }
+
+    @Override
+    public JMSException exceptionOf(BrokerException cause) {
+        return JmsErrors.of(cause);
+    }
+}

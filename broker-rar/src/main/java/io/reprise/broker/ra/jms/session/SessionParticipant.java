@@ -1,0 +1,65 @@
+package io.reprise.broker.ra.jms.session;
+
+import io.reprise.broker.ra.xa.Branch;
+import io.reprise.broker.ra.xa.BranchParticipant;
+import io.reprise.broker.ra.xa.BranchState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Puts the work of one XA session into the branch that its XAResource has started. After a timeout the transaction manager ends the
+ * branch from another thread while the application carries on. The session then refuses work until its next branch starts, because that
+ * work would otherwise be committed on its own. Thread-safe.
+ */
+public final class SessionParticipant implements BranchParticipant {
+    private final BranchSeat seat = new BranchSeat();
+    private @Nullable Association current;
+    private volatile @Nullable Branch endedElsewhere;
+
+    private record Association(Branch branch, Thread thread) {}
+
+    public SessionParticipant() {
+        seat.refuseWorkWhen(() -> endedElsewhere != null);
+    }
+
+    public BranchSeat seat() {
+        return seat;
+    }
+
+    @Override
+    public synchronized void join(Branch branch) {
+        seat.join(branch.unit());
+        current = new Association(branch, Thread.currentThread());
+        endedElsewhere = null;
+    }
+
+    @Override
+    public synchronized void leave() {
+        if (current != null && !current.thread().equals(Thread.currentThread())) {
+            endedElsewhere = current.branch();
+        }
+        current = null;
+        seat.leave();
+    }
+
+    @Override
+    public void settled(Branch branch) {
+        decided(branch);
+        seat.settled(branch.unit());
+    }
+
+    @Override
+    public void returned(Branch branch) {
+        decided(branch);
+        seat.returned(branch.unit());
+    }
+
+    /** A branch can be decided through another XAResource without having been ended on this one. */
+    private synchronized void decided(Branch branch) {
+        if (current != null && current.branch().equals(branch)) {
+            leave();
+        }
+        if (branch.equals(endedElsewhere) && branch.state() == BranchState.COMMITTED) {
+            endedElsewhere = null;
+        }
+    }
+}
