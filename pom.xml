@@ -415,6 +415,11 @@
       </dependency>
       <dependency>
         <groupId>io.undertow</groupId>
+        <artifactId>undertow-servlet</artifactId>
+        <version>${version.undertow}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.undertow</groupId>
         <artifactId>undertow-websockets-jsr</artifactId>
         <version>${version.undertow}</version>
         <scope>test</scope>

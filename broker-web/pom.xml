@@ -52,6 +52,12 @@
       <artifactId>microprofile-health-api</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Handlers that run before authentication -->
+    <dependency>
+      <groupId>io.undertow</groupId>
+      <artifactId>undertow-servlet</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Pushes messages to URLs, without holding a thread, to an address that was checked before (docs/adr) -->
     <dependency>
       <groupId>org.apache.httpcomponents.client5</groupId>

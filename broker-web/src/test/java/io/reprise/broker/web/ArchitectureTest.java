@@ -37,6 +37,8 @@ class ArchitectureTest {
                     "io.reprise.broker.web..",
                     "jakarta.ws.rs..",
                     "jakarta.servlet..",
+                    "io.undertow..",
+                    "org.xnio",
                     "jakarta.websocket..",
                     "jakarta.annotation",
                     "jakarta.json..",

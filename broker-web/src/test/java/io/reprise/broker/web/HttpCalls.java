@@ -2,6 +2,7 @@ package io.reprise.broker.web;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -76,6 +77,17 @@ public final class HttpCalls {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(interrupted);
+        }
+    }
+
+    /** Sends a request as written, which the JDK client would refuse or correct, and returns the whole response. */
+    public String raw(String method, String path, String... headerLines) throws IOException {
+        try (Socket socket = new Socket(root.getHost(), root.getPort())) {
+            String head = method + " " + root.getPath() + path + " HTTP/1.1\r\nAuthorization: " + authorization()
+                    + "\r\n" + String.join("\r\n", headerLines) + "\r\nConnection: close\r\n\r\n";
+            socket.getOutputStream().write(head.getBytes(StandardCharsets.UTF_8));
+            socket.shutdownOutput();
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.reprise.broker.model.definition;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.error.ErrorText;
 import io.reprise.broker.model.settings.InvalidSettingsException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -66,7 +67,9 @@ final class DefinitionEntry {
             return null;
         }
         if (!(value instanceof String name)) {
-            problem(ErrorCode.INVALID_PARAMETER, attribute + " = " + value + "; allowed: text");
+            problem(
+                    ErrorCode.INVALID_PARAMETER,
+                    attribute + " = " + ErrorText.value(attribute, value) + "; allowed: text");
             return null;
         }
         check(() -> rule.accept(name));
@@ -83,11 +86,15 @@ final class DefinitionEntry {
                 if (item instanceof Map<?, ?> json) {
                     entries.add(new DefinitionEntry(at, json, problems));
                 } else {
-                    problem(ErrorCode.INVALID_PARAMETER, at + " = " + item + "; allowed: an object");
+                    problem(
+                            ErrorCode.INVALID_PARAMETER,
+                            at + " = " + ErrorText.value(attribute, item) + "; allowed: an object");
                 }
             }
         } else if (value != null) {
-            problem(ErrorCode.INVALID_PARAMETER, attribute + " = " + value + "; allowed: a list");
+            problem(
+                    ErrorCode.INVALID_PARAMETER,
+                    attribute + " = " + ErrorText.value(attribute, value) + "; allowed: a list");
         }
         return entries;
     }
@@ -109,7 +116,8 @@ final class DefinitionEntry {
 
     /** There is nothing else to be said. */
     void refuseRest() {
-        rest.forEach((name, value) ->
-                problem(ErrorCode.INVALID_PARAMETER, name + " = " + value + "; allowed: no such attribute here"));
+        rest.forEach((name, value) -> problem(
+                ErrorCode.INVALID_PARAMETER,
+                name + " = " + ErrorText.value(name, value) + "; allowed: no such attribute here"));
     }
 }

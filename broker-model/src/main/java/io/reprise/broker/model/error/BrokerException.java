@@ -9,18 +9,15 @@ import org.jspecify.annotations.Nullable;
 public class BrokerException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Values come from outside: the message shows no more of one than this, in characters. */
-    private static final int SHOWN_LENGTH = 300;
-
     private final ErrorCode code;
 
     public BrokerException(ErrorCode code, String message) {
-        super(message);
+        super(ErrorText.truncate(String.valueOf(message), ErrorText.MAX_LENGTH));
         this.code = code;
     }
 
     public BrokerException(ErrorCode code, String message, @Nullable Throwable cause) {
-        super(message, cause);
+        super(ErrorText.truncate(String.valueOf(message), ErrorText.MAX_LENGTH), cause);
         this.code = code;
     }
 
@@ -33,16 +30,12 @@ public class BrokerException extends RuntimeException {
      */
     public static BrokerException refused(ErrorCode code, String object, Object actual, String allowed) {
         return new BrokerException(
-                code, shown(object) + ": " + shown(String.valueOf(actual)) + "; allowed: " + allowed);
+                code,
+                ErrorText.truncate(object) + ": " + ErrorText.truncate(String.valueOf(actual)) + "; allowed: "
+                        + allowed);
     }
 
     public ErrorCode code() {
         return code;
-    }
-
-    private static String shown(String text) {
-        return text.length() <= SHOWN_LENGTH
-                ? text
-                : text.substring(0, SHOWN_LENGTH) + "… (" + text.length() + " characters)";
     }
 }

@@ -52,9 +52,11 @@ public final class StrictJson {
 
     /** The one object that a text holds. */
     public static JsonObject parse(String text, String what) {
+        // A parser may ignore a byte order mark [RFC 8259 §8.1].
+        String json = text.startsWith("\uFEFF") ? text.substring(1) : text;
         try {
-            requireOneObject(text, what);
-            return readOnce(text);
+            requireOneObject(json, what);
+            return readOnce(json);
         } catch (BrokerException refusal) {
             throw refusal;
         } catch (RuntimeException malformed) { // the reader throws a plain one where text nests too deep

@@ -8,7 +8,8 @@ public record Envelope(Protocol protocol, byte[] bytes) {
     /** The protocol that can read an envelope. The ordinals are stored. */
     public enum Protocol {
         AMQP,
-        MQTT;
+        MQTT,
+        HTTP;
 
         static Protocol ofOrdinal(int ordinal) {
             Protocol[] known = values();

@@ -52,7 +52,8 @@ public sealed interface ReplayTime {
         try {
             return text.startsWith("-P") ? ago(text) : point(text);
         } catch (DateTimeException | ArithmeticException malformed) {
-            throw BrokerException.refused(ErrorCode.INVALID_PARAMETER, parameter, "'" + text + "'", ALLOWED);
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER, parameter, "'" + text + "'", ALLOWED + hint(text));
         }
     }
 
@@ -67,10 +68,28 @@ public sealed interface ReplayTime {
     private static Point point(String text) {
         Instant instant = UNIX_SECONDS.matcher(text).matches()
                 ? Instant.ofEpochSecond(Long.parseLong(text))
-                : OffsetDateTime.parse(text).toInstant();
+                : OffsetDateTime.parse(extendedFormat(text)).toInstant();
         if (instant.isBefore(Instant.EPOCH) || instant.isAfter(LAST)) {
             throw new DateTimeException(text);
         }
         return new Point(instant);
+    }
+
+    /** Rewrites the spellings of date(1), SQL and java.text as ISO 8601's extended format. */
+    private static String extendedFormat(String text) {
+        return text.replaceFirst("^(.{10}) ", "$1T")
+                .replace(',', '.')
+                .replaceFirst(" ?(UTC|GMT|Z)$", "Z")
+                .replaceFirst(" ?([+-]\\d\\d):?(\\d\\d)$", "$1:$2");
+    }
+
+    private static String hint(String text) {
+        if (text.matches(".{10}[T ][\\d:.]+ +\\d\\d(:?\\d\\d)?")) {
+            return ". In a URL, write + as %2B";
+        }
+        if (text.matches("\\d{13}")) {
+            return ". This looks like milliseconds";
+        }
+        return text.matches(".{10}[T ][\\d:.]+") ? ". The offset is missing" : "";
     }
 }

@@ -1,6 +1,7 @@
 package io.reprise.broker.model.settings;
 
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.error.ErrorText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +16,9 @@ public record AttributeProblem(
         ErrorCode code, String attribute, @Nullable Object value, String allowed) {
     /** One clause for people. */
     public String text() {
-        String shown = value instanceof String ? "'" + value + "'" : String.valueOf(value);
+        String text = ErrorText.value(attribute, value);
+        String shown = value instanceof String ? "'" + text + "'" : text;
         String reason = code == ErrorCode.NOT_SUPPORTED ? " is not supported in this version" : "";
-        return attribute + " = " + shown + reason + "; allowed: " + allowed;
+        return ErrorText.truncate(attribute) + " = " + shown + reason + "; allowed: " + allowed;
     }
 }

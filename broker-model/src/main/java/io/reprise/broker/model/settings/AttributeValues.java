@@ -1,6 +1,7 @@
 package io.reprise.broker.model.settings;
 
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.error.ErrorText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -56,8 +57,10 @@ public final class AttributeValues {
     }
 
     private AttributeProblem problem(@Nullable Attribute<?> attribute, String name, @Nullable Object json) {
-        String allowed = attribute == null ? "no such attribute of a " + list.ofWhat() : attribute.allowed();
-        Object shown = attribute != null && attribute.isSecret() ? "(not shown)" : json;
+        String allowed = attribute == null
+                ? "no such attribute of a " + list.ofWhat()
+                : attribute.allowed() + ErrorText.quotesHint(json, literal -> attribute.read(literal) != null);
+        Object shown = attribute != null && attribute.isSecret() ? ErrorText.HIDDEN : json;
         return new AttributeProblem(ErrorCode.INVALID_PARAMETER, name, shown, allowed);
     }
 

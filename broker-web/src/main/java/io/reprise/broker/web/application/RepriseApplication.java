@@ -32,6 +32,7 @@ import io.reprise.broker.web.management.spool.Subscriptions;
 import io.reprise.broker.web.management.vpn.AlarmResource;
 import io.reprise.broker.web.management.vpn.ConfigVpns;
 import io.reprise.broker.web.management.vpn.MonitorVpns;
+import io.reprise.broker.web.messaging.DestinationPath;
 import io.reprise.broker.web.messaging.PublishResource;
 import io.reprise.broker.web.openapi.OpenApiResource;
 import io.reprise.broker.web.receive.ConsumerResource;
@@ -91,6 +92,7 @@ public final class RepriseApplication extends Application {
                 new AuditLog(),
                 new MediaTypeWeights(),
                 new RequestTarget(),
+                new DestinationPath(),
                 new SingleHeaders(),
                 new ConditionalHeaders(),
                 new BrokerExceptionMapper(),

@@ -49,7 +49,8 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
         boolean hasData = data != null || base64 != null;
         PayloadType type =
                 PayloadType.of(event.label(CloudEvent.CONTENT_TYPE), named == null && hasData ? JSON : named, problems);
-        return new StructuredEvent(event.end(), type, data(data, base64, type, problems));
+        return new StructuredEvent(
+                event.end(), base64 == null ? type.inUtf8() : type, data(data, base64, type, problems));
     }
 
     private static void readMember(String name, JsonValue value, EventReading event) {
@@ -93,7 +94,7 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
             @Nullable JsonValue data, @Nullable JsonValue base64, PayloadType type, Problems problems) {
         if (base64 instanceof JsonString text) {
             try {
-                return type.stored(Base64.getDecoder().decode(text.getString()));
+                return Base64.getDecoder().decode(text.getString());
             } catch (IllegalArgumentException malformed) {
                 problems.refuse(DATA_BASE64, String.valueOf(malformed.getMessage()), "Base64");
             }

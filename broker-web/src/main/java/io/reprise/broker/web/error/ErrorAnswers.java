@@ -1,6 +1,7 @@
 package io.reprise.broker.web.error;
 
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.error.ErrorText;
 import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.semp.SempEnvelope;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -43,13 +44,14 @@ public final class ErrorAnswers {
     }
 
     /** Whether a path below the context root belongs to the management API. */
-    static boolean isSemp(String path) {
+    public static boolean isSemp(String path) {
         return path.startsWith("/") ? path.startsWith(SEMP_PREFIX, 1) : path.startsWith(SEMP_PREFIX);
     }
 
-    static byte[] body(boolean semp, ErrorCode code, int status, String text, String method, String uri) {
+    public static byte[] body(boolean semp, ErrorCode code, int status, String text, String method, String uri) {
+        String bounded = ErrorText.truncate(text, ErrorText.MAX_LENGTH);
         return JsonText.writeObject(
-                semp ? SempEnvelope.error(method, uri, code, status, text) : problem(code, status, text));
+                semp ? SempEnvelope.error(method, uri, code, status, bounded) : problem(code, status, bounded));
     }
 
     private static Map<String, Object> problem(ErrorCode code, int status, String text) {

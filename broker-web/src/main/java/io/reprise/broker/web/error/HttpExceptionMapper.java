@@ -53,7 +53,10 @@ public final class HttpExceptionMapper implements ExceptionMapper<WebApplication
                 case 406 ->
                     new HttpStatusText(ErrorCode.INVALID_PARAMETER, "none of the media types in Accept is offered");
                 case 413 -> new HttpStatusText(ErrorCode.MESSAGE_TOO_BIG, "the body is too large");
-                case 415 -> new HttpStatusText(ErrorCode.INVALID_PARAMETER, "this Content-Type is not taken here");
+                case 415 ->
+                    new HttpStatusText(
+                            ErrorCode.INVALID_PARAMETER,
+                            "this Content-Type is not taken here; send Content-Type: application/json (curl -d alone sends a form)");
                 default ->
                     status < 500
                             ? new HttpStatusText(ErrorCode.INVALID_PARAMETER, "the request is refused")

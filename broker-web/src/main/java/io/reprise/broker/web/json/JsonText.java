@@ -1,6 +1,7 @@
 package io.reprise.broker.web.json;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.json.StrictJson;
 import jakarta.json.Json;
 import jakarta.json.JsonBuilderFactory;
@@ -110,7 +111,11 @@ public final class JsonText {
         try {
             byte[] bytes = in.readNBytes(maxBytes + 1);
             if (bytes.length > maxBytes) {
-                throw StrictJson.unreadable(BODY, "more than " + maxBytes + " bytes");
+                throw BrokerException.refused(
+                        ErrorCode.PARSE_ERROR,
+                        BODY,
+                        "too large, more than " + maxBytes + " bytes",
+                        "at most " + maxBytes + " bytes");
             }
             return bytes;
         } catch (IOException brokenOff) {

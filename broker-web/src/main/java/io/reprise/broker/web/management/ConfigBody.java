@@ -1,6 +1,7 @@
 package io.reprise.broker.web.management;
 
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.error.ErrorText;
 import io.reprise.broker.model.settings.InvalidSettingsException;
 import io.reprise.broker.web.request.Problems;
 import java.util.LinkedHashMap;
@@ -43,7 +44,7 @@ public final class ConfigBody {
         if (value == null) {
             problems.add(ErrorCode.MISSING_PARAMETER, attribute + " is missing; allowed: " + allowed);
         } else {
-            problems.refuse(attribute, String.valueOf(value), "text, " + allowed);
+            problems.refuse(attribute, ErrorText.value(attribute, value), "text, " + allowed);
         }
         return "";
     }
@@ -60,6 +61,7 @@ public final class ConfigBody {
 
     /** There is nothing else to be said of such an object. */
     public void refuseRest(String ofWhat) {
-        rest.forEach((name, value) -> problems.refuse(name, String.valueOf(value), "no such attribute of a " + ofWhat));
+        rest.forEach((name, value) ->
+                problems.refuse(name, ErrorText.value(name, value), "no such attribute of a " + ofWhat));
     }
 }

@@ -128,9 +128,9 @@ final class MessageHeaders {
     }
 
     private void readReplyTo(String name, String value) {
-        if (value.startsWith("/TOPIC/")) {
+        if (value.toUpperCase(Locale.ROOT).startsWith("/TOPIC/")) {
             problems.check(() -> replyTo = TopicName.of(value.substring("/TOPIC/".length())));
-        } else if (value.startsWith("/QUEUE/")) {
+        } else if (value.toUpperCase(Locale.ROOT).startsWith("/QUEUE/")) {
             problems.check(() -> replyTo = TopicName.queueTopic(value.substring("/QUEUE/".length())));
         } else {
             problems.refuse("header " + name, "'" + value + "'", "/TOPIC/ and a topic, or /QUEUE/ and a queue");

@@ -50,7 +50,7 @@ public final class PublishResource {
             @Context HttpHeaders headers,
             @Context HttpServletRequest request,
             InputStream body) {
-        String topic = RawTopic.of(uri);
+        String topic = DestinationPath.topic(uri);
         return publish(Callers.vpn(source, vpn, request), () -> TopicName.of(topic), uri, headers, body);
     }
 

@@ -8,6 +8,7 @@ import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.cloudevents.BinaryEvent;
 import io.reprise.broker.web.cloudevents.CloudEvent;
 import io.reprise.broker.web.receive.BodyJson;
+import io.reprise.broker.web.request.OriginalEncoding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -51,11 +52,15 @@ final class MessageRequest {
 
     /** The body: as it was sent; of a Jakarta Messaging map or stream its JSON. */
     static byte[] body(Message message) {
-        return BodyJson.typedText(message).orElseGet(message::body);
+        return OriginalEncoding.of(message)
+                .map(original -> original.restore(message.body()))
+                .or(() -> BodyJson.typedText(message))
+                .orElseGet(message::body);
     }
 
     private void putContentType() {
-        String own = message.contentType();
+        String own =
+                OriginalEncoding.of(message).map(OriginalEncoding::contentType).orElse(message.contentType());
         BodyKind kind = message.bodyKind();
         if (own != null) {
             put("Content-Type", own);

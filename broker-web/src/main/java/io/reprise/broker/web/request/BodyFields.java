@@ -1,6 +1,7 @@
 package io.reprise.broker.web.request;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorText;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayTime;
 import io.reprise.broker.model.settings.Attribute;
@@ -37,7 +38,7 @@ public final class BodyFields extends JsonFields {
                 : known.stream().sorted().collect(Collectors.joining(", ", "the attributes ", ""));
         given.forEach((name, value) -> {
             if (!known.contains(name)) {
-                problems.refuse(name, String.valueOf(value), allowed);
+                problems.refuse(name, ErrorText.value(name, value), allowed);
             }
         });
         return new BodyFields(given, problems);

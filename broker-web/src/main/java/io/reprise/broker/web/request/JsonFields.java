@@ -1,6 +1,7 @@
 package io.reprise.broker.web.request;
 
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.error.ErrorText;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -71,7 +72,10 @@ public class JsonFields {
         Object value = given.get(name);
         T read = reader.apply(value);
         if (read == null) {
-            problems.refuse(before + name, "'" + value + "'", allowed);
+            problems.refuse(
+                    before + name,
+                    "'" + ErrorText.value(name, value) + "'",
+                    allowed + ErrorText.quotesHint(value, literal -> reader.apply(literal) != null));
         }
         return Optional.ofNullable(read);
     }

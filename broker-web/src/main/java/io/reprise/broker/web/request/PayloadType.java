@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * How the request's body becomes the message's: text for {@code text/*}, JSON and XML, bytes for everything else, none if there is
  * neither a body nor a type. Text is stored as UTF-8; it comes in its charset, UTF-8 if none is named. Immutable.
  *
- * @param contentType as the message keeps it
+ * @param contentType as it was sent
  * @param charset of text; null for bytes
  */
 public record PayloadType(
@@ -94,8 +94,7 @@ public record PayloadType(
     private static PayloadType ofText(String type, MediaType media) {
         String name = media.getParameters().get(MediaType.CHARSET_PARAMETER);
         Charset charset = name == null ? StandardCharsets.UTF_8 : Charset.forName(name);
-        boolean storedAsNamed = name == null || charset.equals(StandardCharsets.UTF_8);
-        return new PayloadType(storedAsNamed ? type : media.withCharset("UTF-8").toString(), charset);
+        return new PayloadType(type, charset);
     }
 
     private static boolean isText(MediaType media) {
@@ -125,25 +124,46 @@ public record PayloadType(
      * @throws BrokerException MESSAGE_TOO_BIG as soon as that is known, INVALID_PARAMETER if text is not in its charset
      */
     public void readInto(MessageBuilder builder, InputStream body, @Nullable String declaredBytes) {
-        putInto(builder, stored(readBytes(body, declaredBytes)));
+        putInto(builder, readBytes(body, declaredBytes));
+    }
+
+    /** This type for text that has been converted to UTF-8. */
+    public PayloadType inUtf8() {
+        return contentType == null || charset == null || charset.equals(StandardCharsets.UTF_8)
+                ? this
+                : new PayloadType(
+                        MediaType.valueOf(contentType).withCharset("UTF-8").toString(), StandardCharsets.UTF_8);
     }
 
     /**
-     * Content as it is stored.
+     * Puts content of this type into the message.
      *
      * @throws BrokerException INVALID_PARAMETER if text is not in its charset
      */
-    public byte[] stored(byte[] content) {
-        return charset == null ? content : toUtf8(content, charset);
-    }
-
-    /** Puts content that is as it is stored into the message. */
-    public void putInto(MessageBuilder builder, byte[] stored) {
+    public void putInto(MessageBuilder builder, byte[] content) {
         builder.contentType(contentType);
         if (charset != null) {
-            builder.body(BodyKind.TEXT, stored);
-        } else if (stored.length > 0 || contentType != null) {
-            builder.body(BodyKind.BYTES, stored);
+            putText(builder, content, isXmlWithoutCharset() ? OriginalEncoding.ofXml(content) : charset);
+        } else if (content.length > 0 || contentType != null) {
+            builder.body(BodyKind.BYTES, content);
+        }
+    }
+
+    private boolean isXmlWithoutCharset() {
+        MediaType media = contentType == null ? MediaType.TEXT_PLAIN_TYPE : MediaType.valueOf(contentType);
+        return media.getSubtype().toLowerCase(Locale.ROOT).endsWith("xml")
+                && !media.getParameters().containsKey(MediaType.CHARSET_PARAMETER);
+    }
+
+    private void putText(MessageBuilder builder, byte[] content, Charset actual) {
+        byte[] utf8 = toUtf8(content, actual);
+        builder.body(BodyKind.TEXT, utf8);
+        if (contentType != null && !actual.equals(StandardCharsets.UTF_8)) {
+            String storedType = new PayloadType(contentType, actual).inUtf8().contentType();
+            OriginalEncoding.restoring(content, utf8, actual, contentType)
+                    .ifPresentOrElse(
+                            original -> builder.contentType(storedType).envelope(original.toEnvelope()),
+                            () -> builder.body(BodyKind.BYTES, content));
         }
     }
 

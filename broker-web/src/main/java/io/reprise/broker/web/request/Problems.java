@@ -2,6 +2,7 @@ package io.reprise.broker.web.request;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.error.ErrorText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -10,10 +11,16 @@ import java.util.stream.Collectors;
 public final class Problems {
     private final List<Problem> found = new ArrayList<>();
 
+    /** Problems beyond the maximum length of a message are dropped. */
+    private int length;
+
     private record Problem(ErrorCode code, String text) {}
 
     public Problems add(ErrorCode code, String text) {
-        found.add(new Problem(code, text));
+        if (length <= ErrorText.MAX_LENGTH) {
+            found.add(new Problem(code, text));
+            length += text.length();
+        }
         return this;
     }
 

@@ -21,17 +21,19 @@ final class Cursor {
     }
 
     /** The name in a cursor; null if it is none of ours. */
-    static @Nullable String read(String cursor) {
+    static @Nullable String read(String text) {
+        // SEMP clients pass the whole cursorQuery back as the cursor.
+        String cursor = text.replaceFirst("^cursor=([^&]*).*", "$1");
         if (!cursor.startsWith(VERSION)) {
             return null;
         }
         try {
             byte[] name = Base64.getUrlDecoder().decode(cursor.substring(VERSION.length()));
-            String text = StandardCharsets.UTF_8
+            String decoded = StandardCharsets.UTF_8
                     .newDecoder()
                     .decode(ByteBuffer.wrap(name))
                     .toString();
-            return text.isEmpty() ? null : text;
+            return decoded.isEmpty() ? null : decoded;
         } catch (IllegalArgumentException | CharacterCodingException damaged) {
             return null;
         }

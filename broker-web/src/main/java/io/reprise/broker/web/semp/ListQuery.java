@@ -40,7 +40,9 @@ public final class ListQuery {
         this.count = readCount(parameters.get("count"), problems);
         this.afterName = readCursor(parameters.get("cursor"), problems);
         String whereText = parameters.get("where");
-        this.where = whereText == null ? Where.EVERYTHING : Where.read(whereText, listing.searchable(), problems);
+        this.where = whereText == null || whereText.isEmpty()
+                ? Where.EVERYTHING
+                : Where.read(whereText, listing.searchable(), problems);
         String selectText = parameters.get("select");
         this.select = selectText == null
                 ? Select.everything(listing.columns())
@@ -81,7 +83,7 @@ public final class ListQuery {
     }
 
     private static String readCursor(@Nullable String text, Problems problems) {
-        String name = text == null ? "" : Cursor.read(text);
+        String name = text == null || text.isEmpty() ? "" : Cursor.read(text);
         if (name == null) {
             problems.refuse("parameter cursor", "'" + text + "'", "one that an answer gave under meta.paging");
             return "";

@@ -23,6 +23,9 @@ final class Select {
 
     /** Reads the parameter; what is wrong with it goes to {@code problems}. */
     static Select read(String text, Columns columns, Problems problems) {
+        if (text.isEmpty()) {
+            return everything(columns);
+        }
         String[] parts = text.split(",", -1);
         Set<String> included = new LinkedHashSet<>();
         Set<String> excluded = new LinkedHashSet<>();

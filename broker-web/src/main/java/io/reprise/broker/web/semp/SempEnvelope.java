@@ -1,11 +1,16 @@
 package io.reprise.broker.web.semp;
 
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.error.ErrorText;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** What every answer of the management API lies in: {@code data}, {@code links}, {@code meta} (spec 5.1). Stateless. */
 public final class SempEnvelope {
+    private static final int MAX_URI_LENGTH = 2_000;
+    private static final Pattern PARAMETER = Pattern.compile("([?&][^=&?]*+=)[^&]*");
+
     private SempEnvelope() {}
 
     /** The envelope of a refusal. */
@@ -21,8 +26,8 @@ public final class SempEnvelope {
 
     static Map<String, Object> meta(String method, String uri, int status) {
         Map<String, Object> request = new LinkedHashMap<>();
-        request.put("method", method);
-        request.put("uri", uri);
+        request.put("method", ErrorText.truncate(method));
+        request.put("uri", ErrorText.truncate(withoutSecrets(uri), MAX_URI_LENGTH));
         Map<String, Object> meta = new LinkedHashMap<>();
         meta.put("request", request);
         meta.put("responseCode", status);
@@ -37,5 +42,9 @@ public final class SempEnvelope {
         envelope.put("links", links);
         envelope.put("meta", meta);
         return envelope;
+    }
+
+    private static String withoutSecrets(String uri) {
+        return PARAMETER.matcher(uri).replaceAll(match -> ErrorText.isSecret(match.group(1)) ? "$1hidden" : "$0");
     }
 }

@@ -63,12 +63,15 @@ public record WebSettings(
                 MAX_UNSETTLED_MEGABYTES.take(ours),
                 AllowedTargets.parse(ours.getOrDefault(AllowedTargets.NAME, "")));
         ours.remove(AllowedTargets.NAME);
+        AllowedOrigins.parse(ours.getOrDefault(AllowedOrigins.NAME, ""));
+        ours.remove(AllowedOrigins.NAME);
         if (!ours.isEmpty()) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER,
                     "settings of HTTP",
                     ours.keySet(),
-                    ALL.stream().map(WebSetting::name).collect(Collectors.joining(", ")) + ", " + AllowedTargets.NAME);
+                    ALL.stream().map(WebSetting::name).collect(Collectors.joining(", ")) + ", " + AllowedTargets.NAME
+                            + ", " + AllowedOrigins.NAME);
         }
         return read;
     }

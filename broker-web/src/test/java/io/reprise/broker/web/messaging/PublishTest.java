@@ -206,7 +206,7 @@ class PublishTest {
             Content-Type                  | application/cloudevents-batch+json | not-supported | one at a time
             Content-Type                  | application/cloudevents+xml  | not-supported | cloudevents+json
             Content-Type                  | application/cloudevents+json; charset=latin1 | not-supported | in UTF-8
-            Content-Type                  | text                   | invalid-parameter | malformed request
+            Content-Type                  | json                   | invalid-parameter | malformed request
             Content-Type                  | text/plain;charset=zzz | invalid-parameter | charset
             Content-Encoding              | gzip                   | not-supported     | Content-Encoding: gzip
             """)

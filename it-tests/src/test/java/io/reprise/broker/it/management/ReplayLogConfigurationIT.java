@@ -4,6 +4,7 @@ import static io.reprise.broker.it.management.Api.as;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.json.JsonObject;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -158,7 +159,11 @@ class ReplayLogConfigurationIT extends ManagementSuite {
         assertThat(topics("")).containsExactly("orders/3", "orders/4");
         assertThat(figures().getInt("oldestMsgId")).isEqualTo(published.get(2).intValue());
 
-        Answer byTime = ok(as("operator").json("PUT", TRIM, "{'olderThanTime':4102444800}"));
+        Answer byTime = ok(as("operator")
+                .json(
+                        "PUT",
+                        TRIM,
+                        "{'olderThanTime':" + Instant.now().plusSeconds(60).getEpochSecond() + "}"));
         assertThat(byTime.data().getInt("trimmedMsgCount")).isEqualTo(2);
         assertThat(figures().getInt("spooledMsgCount")).isZero();
         assertThat(figures().getString("oldestReplicationGroupMsgId")).isEmpty();

@@ -36,8 +36,8 @@ public final class ReplayLogActions {
     private static final String OLDER_THAN = "olderThanTime";
     private static final String BEFORE = "beforeMsg";
 
-    /** A future time empties the log. One this far ahead is a mistake, such as a date's digits read as unix seconds. */
-    private static final Duration CENTURY = Duration.ofDays(36_525);
+    /** A future time empties the log. Beyond clock skew it is a mistake, such as the digits of a date read as Unix seconds. */
+    private static final Duration MAX_AHEAD = Duration.ofDays(1);
 
     private final BrokerSource source;
     private final InstantSource clock;
@@ -56,12 +56,12 @@ public final class ReplayLogActions {
         Optional<Instant> olderThan = fields.time(OLDER_THAN, clock);
         Optional<ReplicationGroupMsgId> before = fields.message(BEFORE);
         olderThan
-                .filter(clock.instant().plus(CENTURY)::isBefore)
+                .filter(clock.instant().plus(MAX_AHEAD)::isBefore)
                 .ifPresent(time -> fields.problems()
                         .refuse(
                                 OLDER_THAN,
                                 time.toString(),
-                                "at most 100 years from now; digits are read as unix seconds"));
+                                "at most one day from now; digits are read as unix seconds, and -PT0S means now"));
         fields.refuseBoth(OLDER_THAN, BEFORE);
         if (!fields.has(OLDER_THAN) && !fields.has(BEFORE)) {
             fields.problems()

@@ -1,0 +1,16 @@
+package io.reprise.broker.web.undertow;
+
+import io.reprise.broker.web.settings.AllowedOrigins;
+import io.undertow.servlet.ServletExtension;
+import io.undertow.servlet.api.DeploymentInfo;
+import jakarta.servlet.ServletContext;
+
+/** Puts this package's handlers in front of the web module. Undertow loads it as a service. */
+public final class RequestHandlers implements ServletExtension {
+    @Override
+    public void handleDeployment(DeploymentInfo deployment, ServletContext context) {
+        AllowedOrigins origins = AllowedOrigins.parse(System.getProperty(AllowedOrigins.NAME, ""));
+        deployment.addInitialHandlerChainWrapper(
+                next -> new OriginGuard(origins, new UrlEscaper(new HeaderNormalizer(next))));
+    }
+}

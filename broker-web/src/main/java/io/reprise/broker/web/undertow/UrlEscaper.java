@@ -1,0 +1,50 @@
+package io.reprise.broker.web.undertow;
+
+import io.reprise.broker.model.error.ErrorCode;
+import io.undertow.UndertowOptions;
+import io.undertow.server.HttpHandler;
+import io.undertow.server.HttpServerExchange;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Percent-encodes the characters that the listener lets through but {@link java.net.URI}, and so Jakarta REST, rejects. */
+record UrlEscaper(HttpHandler next) implements HttpHandler {
+    private static final Pattern ILLEGAL = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%-]+");
+
+    /** With {@code allow-unescaped-characters-in-url}, the listener has decoded the path except for slashes and backslashes. */
+    private static final Pattern DECODED = Pattern.compile(ILLEGAL + "|\\?|%(?!2[fF]|5[cC])");
+
+    private static final HexFormat ESCAPE = HexFormat.of().withPrefix("%").withUpperCase();
+
+    @Override
+    public void handleRequest(HttpServerExchange exchange) throws Exception {
+        String path = exchange.getRequestURI();
+        if (exchange.getRequestPath().contains("\uFFFD")
+                && !path.toUpperCase(Locale.ROOT).contains("%EF%BF%BD")) {
+            Refusals.send(
+                    exchange,
+                    ErrorCode.INVALID_PARAMETER,
+                    "malformed request: invalid UTF-8 in the URL's path; allowed: percent-encoded UTF-8, such as %C3%A4 for ä");
+            return;
+        }
+        if (!exchange.isHostIncludedInRequestURI()) {
+            boolean decoded = exchange.getConnection()
+                    .getUndertowOptions()
+                    .get(UndertowOptions.ALLOW_UNESCAPED_CHARACTERS_IN_URL, false);
+            exchange.setRequestURI(escape(path, decoded ? DECODED : ILLEGAL, StandardCharsets.UTF_8));
+        }
+        if (ILLEGAL.matcher(exchange.getQueryString()).find()) {
+            exchange.setQueryString(escape(exchange.getQueryString(), ILLEGAL, StandardCharsets.ISO_8859_1));
+        }
+        next.handleRequest(exchange);
+    }
+
+    private static String escape(String text, Pattern characters, Charset charset) {
+        return characters
+                .matcher(text)
+                .replaceAll(match -> ESCAPE.formatHex(match.group().getBytes(charset)));
+    }
+}
