@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import jakarta.ejb.Singleton;
 import java.time.Instant;
 import java.util.Date;
 import java.util.Timer;
@@ -38,6 +39,9 @@ class ArchitectureTest {
         "io.reprise.broker.engine.log..",
         "io.reprise.broker.engine.state..",
         "io.reprise.broker.engine.routing..",
+        "io.reprise.broker.engine.redelivery..",
+        "io.reprise.broker.engine.match..",
+        "io.reprise.broker.engine.feature..",
         "io.reprise.broker.engine.endpoint..",
         "io.reprise.broker.engine.selector..",
         "io.reprise.broker.engine.deliver..",
@@ -87,6 +91,8 @@ class ArchitectureTest {
     static final ArchRule whatDecidesIsPlainJava = noClasses()
             .that()
             .resideInAnyPackage(CORE)
+            .and()
+            .areNotAnnotatedWith(Singleton.class)
             .should()
             .dependOnClassesThat()
             .resideInAPackage("jakarta..");
@@ -117,6 +123,8 @@ class ArchitectureTest {
     static final ArchRule theSessionBeansAloneKnowTheContainer = noClasses()
             .that()
             .resideOutsideOfPackage("io.reprise.broker.engine.lifecycle..")
+            .and()
+            .areNotAnnotatedWith(Singleton.class)
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("jakarta.ejb..", "jakarta.annotation..", "jakarta.enterprise..", "jakarta.inject..");

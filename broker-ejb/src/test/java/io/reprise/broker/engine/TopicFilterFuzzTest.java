@@ -2,7 +2,7 @@ package io.reprise.broker.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.routing.RoutingTable;
+import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.model.testing.Fuzzer;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;

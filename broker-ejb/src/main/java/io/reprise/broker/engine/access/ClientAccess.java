@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * the next call on. Thread-safe.
  */
 public final class ClientAccess {
+    /** Allows everything, also in a disabled VPN. */
+    static final ClientAccess MANAGEMENT = new ClientAccess("", new ClientIdentity("", ClientIdentity.IN_SERVER, true));
+
     private final String vpn;
     private final ClientIdentity client;
     private volatile @Nullable Known known;
@@ -80,6 +83,9 @@ public final class ClientAccess {
     }
 
     private AccessRules connected(EndpointDirectory directory) {
+        if (this == MANAGEMENT) {
+            return AccessRules.UNRESTRICTED;
+        }
         if (!directory.vpn().settings().enabled()) {
             throw new BrokerException(ErrorCode.VPN_DOWN, "VPN '" + vpn + "' is disabled: enabled=false");
         }
@@ -161,6 +167,13 @@ public final class ClientAccess {
                     "changing settings of " + endpoint.label(),
                     "owner '" + endpoint.settings().owner() + "'",
                     "its owner");
+        }
+    }
+
+    /** @throws BrokerException {@code ACCESS_DENIED} unless the client is an administrator */
+    public void requireAdministrator(String action) {
+        if (!client.administrator()) {
+            throw denied(action, "a client", "an administrator");
         }
     }
 

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.access;
 import io.reprise.broker.model.access.ClientIdentity;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The access of each client of one VPN, kept for its next call: who calls again and again, each time anew, would have his rules worked
@@ -18,8 +19,11 @@ public final class ClientAccesses {
         this.vpn = vpn;
     }
 
-    /** The access of a client. */
-    public ClientAccess of(ClientIdentity client) {
+    /** The access of a client; null stands for management calls. */
+    public ClientAccess of(@Nullable ClientIdentity client) {
+        if (client == null) {
+            return ClientAccess.MANAGEMENT;
+        }
         ClientAccess access = known.get(client);
         if (access != null) {
             return access;

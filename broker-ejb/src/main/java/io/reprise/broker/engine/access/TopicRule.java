@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.access;
 
-import io.reprise.broker.engine.routing.FilterRelation;
+import io.reprise.broker.engine.match.FilterRelation;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;

@@ -6,8 +6,8 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.endpoint.VpnConfig;
+import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.object.ObjectReferences;
-import io.reprise.broker.engine.routing.RoutingTable;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -57,8 +57,13 @@ public final class ConfigurationDraft {
     }
 
     /** Over what a VPN is now. */
-    public static ConfigurationDraft of(VpnCore core, VpnState state, InstantSource clock) {
-        return new ConfigurationDraft(core.store().vpn(), core.directory(), core.routing(), state, clock.millis());
+    public static ConfigurationDraft of(VpnCore core, VpnState state) {
+        return new ConfigurationDraft(
+                core.store().vpn(),
+                core.directory(),
+                core.routing(),
+                state,
+                core.clock().millis());
     }
 
     /** Over what a VPN begins with, for one that is not there yet; for its checks alone, on any thread. */
@@ -79,9 +84,9 @@ public final class ConfigurationDraft {
     }
 
     /** Puts a change of one step to the committer and waits until it is on disk; what is refused is thrown. */
-    public static void commit(VpnCore core, InstantSource clock, Consumer<ConfigurationDraft> step) {
+    public static void commit(VpnCore core, Consumer<ConfigurationDraft> step) {
         core.configure(state -> {
-                    ConfigurationDraft draft = of(core, state, clock);
+                    ConfigurationDraft draft = of(core, state);
                     step.accept(draft);
                     return draft.plan(core);
                 })
@@ -90,9 +95,9 @@ public final class ConfigurationDraft {
     }
 
     /** The same, answered with what that change made, whatever others make of it meanwhile. */
-    public static <T> T committed(VpnCore core, InstantSource clock, Function<ConfigurationDraft, T> step) {
+    public static <T> T committed(VpnCore core, Function<ConfigurationDraft, T> step) {
         AtomicReference<@Nullable T> made = new AtomicReference<>();
-        commit(core, clock, draft -> made.set(step.apply(draft)));
+        commit(core, draft -> made.set(step.apply(draft)));
         return Objects.requireNonNull(made.get());
     }
 

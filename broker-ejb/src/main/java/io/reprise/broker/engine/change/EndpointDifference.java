@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.change;
 
 import io.reprise.broker.engine.commit.ConfigurationPlan;
-import io.reprise.broker.engine.commit.ReplayEnds;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointEntities;

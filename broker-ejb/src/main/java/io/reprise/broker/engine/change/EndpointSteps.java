@@ -166,6 +166,11 @@ public final class EndpointSteps {
         resubscribe(before, filters);
     }
 
+    /** Replaces the subscriptions of a queue. */
+    public void setSubscriptions(String queueName, Collection<TopicFilter> filters) {
+        resubscribe(require(EndpointKind.QUEUE, queueName), new TreeSet<>(filters));
+    }
+
     /** Leaves it these subscriptions and no others. */
     void resubscribe(EndpointConfig before, TreeSet<TopicFilter> filters) {
         refuseSecondTopic(before.kind(), before.name(), filters);

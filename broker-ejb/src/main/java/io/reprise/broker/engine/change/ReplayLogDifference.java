@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.change;
 
 import io.reprise.broker.engine.commit.ConfigurationPlan;
-import io.reprise.broker.engine.commit.ReplayEnds;
 import io.reprise.broker.engine.commit.ReplayLogTrim;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;

@@ -1,9 +1,13 @@
 package io.reprise.broker.engine.change;
 
+import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.VpnConfig;
+import io.reprise.broker.engine.object.ObjectReferences;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.VpnSettings;
+import java.util.List;
 
 /** What can be done to a VPN's own settings in a draft. The committer's thread. */
 public final class VpnSteps {
@@ -30,6 +34,24 @@ public final class VpnSteps {
                     "VPN '" + vpn.row().name() + "'",
                     "version " + expectedVersion,
                     "the current version, " + vpn.row().version());
+        }
+    }
+
+    /** Creates the dead message queue and the access objects that every VPN has, where they are missing. */
+    public static void createPermanent(VpnCore core) {
+        if (core.directory().byName(EndpointKind.QUEUE, DeadMessageQueues.DEFAULT) == null) {
+            ConfigurationDraft.commit(
+                    core,
+                    draft -> new EndpointSteps(draft)
+                            .create(
+                                    EndpointKind.QUEUE,
+                                    DeadMessageQueues.DEFAULT,
+                                    DeadMessageQueues.defaultSettings(),
+                                    List.of()));
+        }
+        if (ObjectReferences.permanent(core.clock().millis()).stream()
+                .anyMatch(object -> core.directory().objects().find(object.name()) == null)) {
+            ConfigurationDraft.commit(core, draft -> new ObjectSteps(draft).createPermanent());
         }
     }
 }

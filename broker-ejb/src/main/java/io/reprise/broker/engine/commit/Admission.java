@@ -1,6 +1,8 @@
 package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.log.Lanes;
+import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.RejectToSender;
@@ -10,7 +12,7 @@ import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import org.jspecify.annotations.Nullable;
 
 /** Whether an endpoint takes a message, and if not whether its publisher is told [spec 1.4, 1.5]. Pure. */
-final class Admission {
+public final class Admission {
     /** Below the default priority of Jakarta Messaging a message counts as of low priority. */
     private static final int LOW_PRIORITY_BELOW = Message.DEFAULT_PRIORITY;
 
@@ -23,13 +25,13 @@ final class Admission {
      * @param toSender whether the publisher gets a NACK; else the endpoint is skipped
      * @param text for the publisher
      */
-    record Refusal(ErrorCode code, boolean toSender, String text) {
-        Rejected rejected() {
+    public record Refusal(ErrorCode code, boolean toSender, String text) {
+        public Rejected rejected() {
             return new Rejected(code, text);
         }
 
         /** The same, not told. */
-        Refusal silent() {
+        public Refusal silent() {
             return new Refusal(code, false, text);
         }
     }
@@ -44,7 +46,7 @@ final class Admission {
      * @param vpnRoom what is left of the VPN's quota, bytes
      * @return null if it is taken
      */
-    static @Nullable Refusal refusal(
+    public static @Nullable Refusal refusal(
             EndpointConfig endpoint,
             EndpointState state,
             long addedMessages,
@@ -87,7 +89,7 @@ final class Admission {
      *
      * @return null if there is
      */
-    static @Nullable Refusal refusalToMove(
+    public static @Nullable Refusal refusalToMove(
             EndpointConfig endpoint, EndpointState state, long addedBytes, long limitBytes, int sizeBytes) {
         EndpointSettings settings = endpoint.settings();
         if (!settings.ingressEnabled()) {
@@ -117,5 +119,29 @@ final class Admission {
         boolean toSender = policy == RejectToSender.ALWAYS
                 || policy == RejectToSender.WHEN_ENABLED && code != ErrorCode.INGRESS_DISABLED;
         return new Refusal(code, toSender, endpoint.label() + " refused: " + actual + ", allowed: " + allowed);
+    }
+
+    /** Expiry is the earlier of the sender's and the endpoint's own, and only where it is respected [spec 1.4]. */
+    public static Placement placement(
+            EndpointConfig endpoint, int partition, int messagePriority, long senderExpirationMillis, long nowMillis) {
+        EndpointSettings settings = endpoint.settings();
+        long expirationMillis = 0;
+        if (settings.respectTtlEnabled()) {
+            expirationMillis = earlier(
+                    senderExpirationMillis,
+                    deadline(nowMillis, settings.maxTtl().toMillis()));
+        }
+        int priority = settings.respectMsgPriorityEnabled() ? messagePriority : Message.DEFAULT_PRIORITY;
+        int lane = Lanes.backlog(priority, expirationMillis == 0 ? 0 : Math.max(1, expirationMillis - nowMillis));
+        return new Placement(endpoint.id(), Lanes.ofPartition(lane, partition), expirationMillis);
+    }
+
+    /** When what lives so long from now ends; 0 = never, and so is what lies past the end of time. */
+    public static long deadline(long nowMillis, long ttlMillis) {
+        return ttlMillis == 0 ? 0 : Math.max(0, nowMillis + ttlMillis);
+    }
+
+    private static long earlier(long one, long other) {
+        return one == 0 ? other : other == 0 ? one : Math.min(one, other);
     }
 }

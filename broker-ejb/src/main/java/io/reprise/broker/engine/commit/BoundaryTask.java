@@ -42,4 +42,10 @@ final class BoundaryTask extends Operation {
             return computed;
         }
     }
+
+    /** Never shares an entry with other operations. */
+    @Override
+    protected boolean decide(Draft draft) {
+        return false;
+    }
 }

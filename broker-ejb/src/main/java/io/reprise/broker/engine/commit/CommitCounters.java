@@ -10,10 +10,12 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.replay.ReplayFailure;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /** What was decided since the broker started. The committer counts, anyone reads. */
 public final class CommitCounters {
+    private final Map<Long, Long> refusedReplaysByEndpoint = new ConcurrentHashMap<>();
     final LongAdder published = new LongAdder();
     final LongAdder duplicates = new LongAdder();
     final LongAdder unrouted = new LongAdder();
@@ -28,9 +30,9 @@ public final class CommitCounters {
     private final LongAdder trimmedBytes = new LongAdder();
     private final LastMinute trimmedBytesLately = new LastMinute();
     final LongAdder overQuota = new LongAdder();
-    final LongAdder voidAcks = new LongAdder();
-    final LongAdder promoted = new LongAdder();
-    final LongAdder promotionDiscards = new LongAdder();
+    public final LongAdder voidAcks = new LongAdder();
+    public final LongAdder promoted = new LongAdder();
+    public final LongAdder promotionDiscards = new LongAdder();
     private final LongAdder replaysStarted = new LongAdder();
     private final LongAdder replaysCompleted = new LongAdder();
     private final LongAdder replaysFailed = new LongAdder();
@@ -204,5 +206,13 @@ public final class CommitCounters {
             }
         });
         return result;
+    }
+
+    public void replayRefused(long endpointId) {
+        refusedReplaysByEndpoint.merge(endpointId, 1L, Long::sum);
+    }
+
+    public long refusedReplays(long endpointId) {
+        return refusedReplaysByEndpoint.getOrDefault(endpointId, 0L);
     }
 }

@@ -48,7 +48,6 @@ final class Committer implements Runnable {
     private final MessageReader reader;
     private final Intake intake;
     private final PresentedMarks marks;
-    private final Decider decider;
     private final LogRoom log;
     private final ParkedPublishes parked;
     private final InstantSource clock;
@@ -64,7 +63,7 @@ final class Committer implements Runnable {
     /** By {@link System#nanoTime}, never {@link #RESTS}. */
     private volatile long busySinceNanos = RESTS;
 
-    Committer(Parts parts, Intake intake, PresentedMarks marks, Decider decider, LogRoom log, ParkedPublishes parked) {
+    Committer(Parts parts, Intake intake, PresentedMarks marks, LogRoom log, ParkedPublishes parked) {
         this.store = parts.store();
         this.state = parts.state();
         this.dispatch = parts.dispatch();
@@ -74,7 +73,7 @@ final class Committer implements Runnable {
         this.listener = parts.listener();
         this.intake = intake;
         this.marks = marks;
-        this.decider = decider;
+
         this.log = log;
         this.parked = parked;
         this.heads = parts.heads();
@@ -241,8 +240,7 @@ final class Committer implements Runnable {
      */
     private boolean decide(Operation operation, Draft draft) {
         try {
-            boolean decided =
-                    draft.hasRoomFor(operation.entryBytes(), MAX_ENTRY_BYTES) && decider.decide(operation, draft);
+            boolean decided = draft.hasRoomFor(operation.entryBytes(), MAX_ENTRY_BYTES) && operation.decide(draft);
             if (!decided) {
                 intake.putBack(operation);
             }

@@ -19,4 +19,10 @@ final class ConfigurationOperation extends Operation {
     ConfigurationPlan plan(VpnState state) {
         return planner.apply(state);
     }
+
+    /** Never shares an entry with other operations. */
+    @Override
+    protected boolean decide(Draft draft) {
+        return false;
+    }
 }

@@ -1,21 +1,25 @@
 package io.reprise.broker.engine.commit;
 
-import io.reprise.broker.model.publish.CommitOutcome.Stored;
-import java.util.function.ToIntFunction;
+import java.util.function.BiPredicate;
 
-/**
- * Something small that is decided by one function of what is committed and what the draft adds; it can't be refused. The function
- * says how much it did, which is what the outcome tells; it runs on the committer's thread and is our own code [LOG.md L5].
- */
+/** An operation whose decision is a function, and which needs no clean-up when it is refused. */
 final class DecidedOperation extends Operation {
-    private final ToIntFunction<Draft> decision;
+    private final int entryBytes;
+    private final BiPredicate<Operation, Draft> decision;
 
-    DecidedOperation(ToIntFunction<Draft> decision, long timeoutMillis) {
+    DecidedOperation(int entryBytes, BiPredicate<Operation, Draft> decision, long timeoutMillis) {
         super(timeoutMillis);
+        this.entryBytes = entryBytes;
         this.decision = decision;
     }
 
-    void decide(Draft draft) {
-        draft.include(this, new Stored(0, decision.applyAsInt(draft)));
+    @Override
+    public int entryBytes() {
+        return entryBytes;
+    }
+
+    @Override
+    protected boolean decide(Draft draft) {
+        return decision.test(this, draft);
     }
 }

@@ -31,12 +31,15 @@ import org.jspecify.annotations.Nullable;
  * The entry being put together: what its operations will have done, laid over the committed state so that each decides as if
  * those before it were committed [LOG.md L3]. Thrown away if it can't be written. The committer's; not thread-safe.
  */
-final class Draft {
+public final class Draft {
     /** What one copy of a message adds to an entry at most: endpoint id, lane, expiry. */
     private static final int PLACEMENT_BYTES = 21;
 
     /** What a message's first wait adds to an entry at most: tag, endpoint id, generation, id, time. */
     private static final int DELAY_BYTES = 33;
+
+    /** What a slot takes in an entry beside its topic and its endpoint's name. */
+    private static final int SLOT_BYTES = 160;
 
     private final VpnState state;
     private final long nowMillis;
@@ -73,9 +76,9 @@ final class Draft {
     private record Included(Operation operation, CommitOutcome outcome) {}
 
     /** What was added to an endpoint here, on top of the state and what is reserved there; less than nothing, if more left it. */
-    static final class Added {
-        long messages;
-        long bytes;
+    public static final class Added {
+        public long messages;
+        public long bytes;
         /** The newest message of a last-value queue placed here; null if none. */
         MessageOnEndpoint lastValue = MessageOnEndpoint.NONE;
 
@@ -100,15 +103,20 @@ final class Draft {
         this.horizons = new DraftHorizons(state);
     }
 
-    long timeMillis() {
+    /** Returns the committed state that this draft builds on. */
+    public VpnState state() {
+        return state;
+    }
+
+    public long timeMillis() {
         return timeMillis;
     }
 
-    long nowMillis() {
+    public long nowMillis() {
         return nowMillis;
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return messages.isEmpty()
                 && effects.isEmpty()
                 && removals.isEmpty()
@@ -126,12 +134,21 @@ final class Draft {
     }
 
     /** What so many copies of messages add to an entry at most, bytes. */
-    static long placementBytes(long placements) {
+    public static long placementBytes(long placements) {
         return placements * PLACEMENT_BYTES;
     }
 
+    /** Returns the most that moving or copying these messages adds to an entry. */
+    public static int moveBytes(List<MessageSlot> messages) {
+        int bytes = 0;
+        for (MessageSlot slot : messages) {
+            bytes += SLOT_BYTES + 3 * slot.topic().length();
+        }
+        return bytes;
+    }
+
     /** What so many waits of messages add to an entry at most, bytes. */
-    static long delayBytes(long delays) {
+    public static long delayBytes(long delays) {
         return delays * DELAY_BYTES;
     }
 
@@ -141,13 +158,13 @@ final class Draft {
         entryBytes += DELAY_BYTES;
     }
 
-    void include(Operation operation, CommitOutcome outcome) {
+    public void include(Operation operation, CommitOutcome outcome) {
         included.add(new Included(operation, outcome));
         entryBytes += operation.entryBytes();
     }
 
     /** A direct message is among what it stores. */
-    void promoted(int bytes) {
+    public void promoted(int bytes) {
         promotedBytes += bytes;
     }
 
@@ -186,7 +203,7 @@ final class Draft {
     }
 
     /** An endpoint is over its quota with what this adds: its oldest messages are to go. */
-    void overflow(long endpointId) {
+    public void overflow(long endpointId) {
         overflowing.add(endpointId);
     }
 
@@ -208,17 +225,17 @@ final class Draft {
         }
     }
 
-    Added added(long endpointId) {
+    public Added added(long endpointId) {
         return added.computeIfAbsent(endpointId, none -> new Added());
     }
 
     /** What was added here to all endpoints together, as {@link Added}. */
-    long addedBytes() {
+    public long addedBytes() {
         return addedBytes;
     }
 
     /** What is put into the replay log here, bytes. */
-    long loggedBytes() {
+    public long loggedBytes() {
         return loggedBytes;
     }
 
@@ -228,21 +245,21 @@ final class Draft {
     }
 
     /** The oldest of the replay log leave it; of several that want that, the one that goes farthest. How many more leave it now. */
-    long trim(Cut cut) {
+    public long trim(Cut cut) {
         long before = trimmed.messages();
         trimmed = cut.throughMsgId() > trimmed.throughMsgId() ? cut : trimmed;
         return trimmed.messages() - before;
     }
 
     /** Puts bytes into the entry's body; where they are. */
-    BodyLocation append(byte[] content, int crc32c) {
+    public BodyLocation append(byte[] content, int crc32c) {
         BodyLocation location = new BodyLocation(null, body.size(), content.length, crc32c);
         body.writeRaw(content, 0, content.length);
         return location;
     }
 
     /** Gives a message the next id and its places. */
-    MessageSlot place(MessageSlot template) {
+    public MessageSlot place(MessageSlot template) {
         long msgId = nextMsgId++;
         MessageSlot slot = subjects.place(template.accepted(msgId), this);
         messages.add(slot);
@@ -273,38 +290,38 @@ final class Draft {
      * A message was placed that may be delivered soon, as little lies before it: where deliveries may go is reserved with it, so
      * that nobody waits for that [LOG.md L24].
      */
-    void expectDelivery(Placement placement, long msgId) {
+    public void expectDelivery(Placement placement, long msgId) {
         horizons.expect(placement, msgId, added(placement.endpointId()).messages);
     }
 
     /** Messages of a priority may be presented up to this id. */
-    void reserveHorizon(long endpointId, int priority, long msgId) {
+    public void reserveHorizon(long endpointId, int priority, long msgId) {
         horizons.reserve(endpointId, priority, msgId);
     }
 
     /** Whether the message is on its endpoint, and no branch and nothing in this draft takes it off. */
-    boolean isThere(AckRef ref) {
+    public boolean isThere(AckRef ref) {
         return isOn(ref) && !state.isInDoubt(ref) && !isPrepared(ref);
     }
 
     /** Whether the message is on its endpoint, and nothing in this draft takes it off. */
-    boolean isOn(AckRef ref) {
+    public boolean isOn(AckRef ref) {
         EndpointState on = state.endpoint(ref.endpointId());
         return on != null && on.contains(ref.generation(), ref.msgId()) && !isRemoved(ref);
     }
 
     /** Whether the message is there, or was before the endpoint's replay and may come back: an acknowledgement of it means something. */
-    boolean isKept(AckRef ref) {
+    public boolean isKept(AckRef ref) {
         return isThere(ref) || isSetAside(ref) && !state.isInDoubt(ref) && !isPrepared(ref);
     }
 
     /** Whether a replay has set the message aside, and nothing in this draft takes it from there. */
-    boolean isSetAside(AckRef ref) {
+    public boolean isSetAside(AckRef ref) {
         EndpointState on = state.endpoint(ref.endpointId());
         return on != null && on.isSetAside(ref.generation(), ref.msgId()) && !isRemoved(ref);
     }
 
-    boolean isRemoved(AckRef ref) {
+    public boolean isRemoved(AckRef ref) {
         return removals.contain(ref);
     }
 
@@ -312,7 +329,7 @@ final class Draft {
      * A message leaves its endpoint. If that is a replay's copy, the original that was set aside won't come back either; unless it only made
      * room for a newer value: which is the newest then is seen when it comes back.
      */
-    void remove(AckRef ref, Removal reason) {
+    public void remove(AckRef ref, Removal reason) {
         EndpointState from = state.endpoint(ref.endpointId());
         removals.add(ref, reason);
         if (from != null && from.isSetAside(ref.generation(), ref.msgId())) {
@@ -331,58 +348,58 @@ final class Draft {
     }
 
     /** A message of a branch being prepared takes its room, but no id and no place yet. */
-    void reserve(Planned.Accepted accepted) {
+    public void reserve(Planned.Accepted accepted) {
         reservedLogBytes += accepted.logged() ? accepted.message().sizeBytes() : 0;
         add(accepted.placements(), 1, accepted.message().sizeBytes());
         entryBytes += (int) placementBytes(accepted.placements().size());
     }
 
     /** A message of a branch being decided gives back the room that the state still counts as reserved. */
-    void unreserve(MessageSlot preparedMessage) {
+    public void unreserve(MessageSlot preparedMessage) {
         reservedLogBytes -= preparedMessage.logged() ? preparedMessage.sizeBytes() : 0;
         add(preparedMessage.placements(), -1, -preparedMessage.sizeBytes());
     }
 
     /** An acknowledgement is part of a branch being prepared here. */
-    void prepared(AckRef ref) {
+    public void prepared(AckRef ref) {
         prepared.add(ref);
     }
 
-    boolean isPrepared(AckRef ref) {
+    public boolean isPrepared(AckRef ref) {
         return prepared.contains(ref);
     }
 
-    void effect(Effect effect) {
+    public void effect(Effect effect) {
         effects.add(effect);
     }
 
-    boolean hasPublisher(PublisherAccepted sequence) {
+    public boolean hasPublisher(PublisherAccepted sequence) {
         return publishers.contains(sequence);
     }
 
     /** The highest sequence accepted here of a publisher; -1 if none. */
-    long highestSequence(String publisherId) {
+    public long highestSequence(String publisherId) {
         return highestSequences.getOrDefault(publisherId, -1L);
     }
 
     /** A sequence is accepted. */
-    void publisher(PublisherAccepted sequence) {
+    public void publisher(PublisherAccepted sequence) {
         publishers.add(sequence);
         highestSequences.merge(sequence.publisherId(), sequence.sequence(), Math::max);
         effect(sequence);
     }
 
     /** A sequence is in a branch being prepared here: whether it is accepted is not decided yet. */
-    void preparedPublisher(PublisherAccepted sequence) {
+    public void preparedPublisher(PublisherAccepted sequence) {
         preparedPublishers.add(sequence);
     }
 
-    boolean isPrepared(PublisherAccepted sequence) {
+    public boolean isPrepared(PublisherAccepted sequence) {
         return preparedPublishers.contains(sequence);
     }
 
     /** A message was sent again: acknowledged and dropped, but for live subscribers. */
-    void duplicate(EncodedMessage message) {
+    public void duplicate(EncodedMessage message) {
         duplicates.add(message);
     }
 
@@ -391,26 +408,26 @@ final class Draft {
     }
 
     /** Whether nothing is in it, and nobody waits for it. */
-    boolean isBlank() {
+    public boolean isBlank() {
         return isEmpty() && included.isEmpty();
     }
 
     /** Nothing more is taken into it. */
-    void seal() {
+    public void seal() {
         sealed = true;
     }
 
     /** Whether something about the endpoint's replay is decided here already. */
-    boolean touchesReplay(long endpointId) {
+    public boolean touchesReplay(long endpointId) {
         return replays.contains(endpointId);
     }
 
-    void replay(long endpointId) {
+    public void replay(long endpointId) {
         replays.add(endpointId);
     }
 
     /** Copies of the log come to an endpoint. */
-    void feed(Fed fed) {
+    public void feed(Fed fed) {
         effect(fed);
         Added on = added(fed.endpointId());
         on.messages += fed.msgIds().length;
@@ -422,19 +439,19 @@ final class Draft {
     }
 
     /** Places on subjects given here. */
-    DraftSubjects subjects() {
+    public DraftSubjects subjects() {
         return subjects;
     }
 
-    boolean touchesBranch(BranchId branch) {
+    public boolean touchesBranch(BranchId branch) {
         return branches.contains(branch);
     }
 
-    void branch(BranchId branch) {
+    public void branch(BranchId branch) {
         branches.add(branch);
     }
 
-    EntryHead head() {
+    public EntryHead head() {
         List<Effect> all = new ArrayList<>(effects.size() + 8);
         removals.forEach(all::add);
         all.addAll(effects);
@@ -449,7 +466,7 @@ final class Draft {
                 all);
     }
 
-    byte[] body() {
+    public byte[] body() {
         return body.toByteArray();
     }
 }

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** How far a draft lets deliveries go, by endpoint and priority [LOG.md L24]. The committer's. */
-final class DraftHorizons {
+public final class DraftHorizons {
     /** So far ahead deliveries are reserved: as many ids may be suspect after an unclean stop. */
-    static final int AHEAD_IDS = 1_000;
+    public static final int AHEAD_IDS = 1_000;
 
     private final VpnState state;
     private final Map<Key, Long> reserved = new LinkedHashMap<>();
@@ -24,7 +24,7 @@ final class DraftHorizons {
         this.state = state;
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return reserved.isEmpty();
     }
 
@@ -45,7 +45,7 @@ final class DraftHorizons {
     }
 
     /** Messages of a priority may be presented up to this id. */
-    void reserve(long endpointId, int priority, long msgId) {
+    public void reserve(long endpointId, int priority, long msgId) {
         EndpointState on = state.endpoint(endpointId);
         if (on != null && msgId > horizon(on, priority)) {
             reserved.put(new Key(endpointId, priority), msgId);
@@ -58,7 +58,7 @@ final class DraftHorizons {
                 : reserved.getOrDefault(new Key(on.id(), priority), on.horizon(priority));
     }
 
-    void forEach(Consumer<Effect> each) {
+    public void forEach(Consumer<Effect> each) {
         reserved.forEach((key, msgId) -> each.accept(new Horizon(key.endpointId(), key.priority(), msgId)));
     }
 }

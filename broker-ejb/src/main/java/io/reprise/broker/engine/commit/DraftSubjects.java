@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /** What a draft gives subjects: the numbers of guaranteed messages, and new snapshots in the place of old ones [spec 3]. The committer's. */
-final class DraftSubjects {
+public final class DraftSubjects {
     private static final Placement SNAPSHOT =
             new Placement(VpnState.SNAPSHOTS, Lanes.backlog(Message.DEFAULT_PRIORITY, 0), 0);
 
@@ -28,7 +28,7 @@ final class DraftSubjects {
     }
 
     /** Where a message goes: its endpoints, and if it is guaranteed and retained it becomes its subject's snapshot. */
-    static List<Placement> placements(Planned.Accepted accepted) {
+    public static List<Placement> placements(Planned.Accepted accepted) {
         Message message = accepted.message().message();
         if (!message.retained()
                 || !message.deliveryMode().isGuaranteed()
@@ -41,18 +41,18 @@ final class DraftSubjects {
     }
 
     /** Only its subject's snapshot. */
-    static List<Placement> snapshotOnly() {
+    public static List<Placement> snapshotOnly() {
         return List.of(SNAPSHOT);
     }
 
     /** Where a subject stands with what the draft adds. */
-    Head head(String subject) {
+    public Head head(String subject) {
         Head here = changed.get(subject);
         return here != null ? here : heads.of(subject);
     }
 
     /** Gives a message, which has its id, its place on its subject; the snapshot it replaces goes. */
-    MessageSlot place(MessageSlot slot, Draft draft) {
+    public MessageSlot place(MessageSlot slot, Draft draft) {
         boolean snapshot = SubjectHeads.isSnapshot(slot);
         if (!SubjectHeads.isOnSubject(slot) || slot.direct() && !snapshot) {
             return slot;
@@ -67,7 +67,7 @@ final class DraftSubjects {
     }
 
     /** Takes a subject's snapshot away; whether there was one. */
-    boolean removeSnapshot(Head head, Removal reason, Draft draft) {
+    public boolean removeSnapshot(Head head, Removal reason, Draft draft) {
         long msgId = head.snapshotMsgId();
         AckRef ref = new AckRef(VpnState.SNAPSHOTS, state.snapshots().generationOf(msgId), msgId, head.snapshotBytes());
         boolean isPlacedHere = msgId > state.lastMsgId();

@@ -12,7 +12,7 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
  * When a message that is placed may first be delivered: not before its sender's delivery time, and not before the endpoint's
  * {@code deliveryDelay} has passed since it came there [spec 1.4, JMS 3.1 §3.4.13]. The committer's.
  */
-final class FirstDelivery {
+public final class FirstDelivery {
     private FirstDelivery() {}
 
     /** Says in the entry that places it how long a message waits, on each endpoint where it does. */
@@ -33,7 +33,7 @@ final class FirstDelivery {
     }
 
     /** Until when a message waits that comes now, milliseconds of the epoch; 0 = it doesn't. */
-    static long untilMillis(EndpointSettings settings, long senderDeliveryTimeMillis, long nowMillis) {
+    public static long untilMillis(EndpointSettings settings, long senderDeliveryTimeMillis, long nowMillis) {
         long untilMillis = Math.max(
                 senderDeliveryTimeMillis, nowMillis + settings.deliveryDelay().toMillis());
         return untilMillis > nowMillis ? untilMillis : 0;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * flight; publishes in another, bounded in bytes, so that publishers wait when the database can't keep up; promoted messages in a third,
  * which gives way to these ({@link PromotionLane}). Any thread offers, the committer polls; lock-free queues and a {@link Room} guard it.
  */
-final class Intake {
+public final class Intake {
     private final Queue<Operation> settlements = new ConcurrentLinkedQueue<>();
     private final Queue<Operation> publishes = new ConcurrentLinkedQueue<>();
     private final PromotionLane promotions;
@@ -44,7 +44,7 @@ final class Intake {
     }
 
     /** Puts an operation in. A publish waits for room, at most {@code waitMillis}; past that it is rejected. */
-    void offer(Operation operation, long waitMillis) {
+    public void offer(Operation operation, long waitMillis) {
         if (!room.take(operation, waitMillis)) {
             operation.withdraw(new CommitOutcome.Rejected(
                     ErrorCode.BACK_PRESSURE,
@@ -61,7 +61,7 @@ final class Intake {
     }
 
     /** Puts a message in that may be left out: without room within {@code waitMillis} it is rejected. */
-    void offerPromoted(PromoteOperation operation, long waitMillis) {
+    public void offerPromoted(Operation operation, long waitMillis) {
         if (promotions.offer(operation, waitMillis)) {
             CommitOutcome closed = closedWith;
             if (closed != null) {
@@ -81,7 +81,7 @@ final class Intake {
     }
 
     /** Whether a message to be promoted has room now, if it is small. */
-    boolean mayPromote() {
+    public boolean mayPromote() {
         return promotions.hasRoom();
     }
 
@@ -131,7 +131,7 @@ final class Intake {
     }
 
     /** A delivery began: it is marked in the log if it lasts. Any thread. */
-    void presented(EngineDelivery delivery) {
+    public void presented(EngineDelivery delivery) {
         marks.add(delivery);
         Thread thread = committer;
         if (resting && thread != null) {

@@ -13,25 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Something put to the committer, on its way QUEUED → TAKEN → SETTLED [LOG.md L5]. The caller's thread makes and awaits it,
  * the committer takes and settles it; its state is one atomic.
  */
-abstract sealed class Operation implements PendingOutcome
-        permits UnitOperation,
-                PrepareOperation,
-                DecideOperation,
-                ReleaseOperation,
-                DecidedOperation,
-                DeathOperation,
-                RetryOperation,
-                RemoveOperation,
-                WaitNoLongerOperation,
-                StartReplayOperation,
-                FeedOperation,
-                EndReplayOperation,
-                CopyOperation,
-                PromoteOperation,
-                FollowOperation,
-                SnapshotOperation,
-                ConfigurationOperation,
-                BoundaryTask {
+public abstract class Operation implements PendingOutcome {
     private final AtomicReference<OperationState> state = new AtomicReference<>(OperationState.QUEUED);
     private final long timeoutNanos;
     private volatile @Nullable CommitOutcome outcome;
@@ -47,17 +29,24 @@ abstract sealed class Operation implements PendingOutcome
     /**
      * @param timeoutMillis how long {@link #await} waits at most
      */
-    Operation(long timeoutMillis) {
+    protected Operation(long timeoutMillis) {
         this.timeoutNanos = timeoutMillis * 1_000_000;
     }
 
+    /**
+     * Includes this operation in the draft, or refuses it by settling it. Runs on the committer's thread.
+     *
+     * @return false, with nothing done, if it has to wait for the next entry
+     */
+    protected abstract boolean decide(Draft draft);
+
     /** About how many bytes it adds to an entry. */
-    int entryBytes() {
+    public int entryBytes() {
         return 64;
     }
 
     /** What it costs of the intake's bound; 0 for what is not bounded. */
-    int intakeKib() {
+    protected int intakeKib() {
         return 0;
     }
 
@@ -89,22 +78,22 @@ abstract sealed class Operation implements PendingOutcome
     }
 
     /** The committer says how it ended; the first word stands. */
-    final void settle(CommitOutcome how) {
+    public final void settle(CommitOutcome how) {
         if (state.getAndSet(OperationState.SETTLED) != OperationState.SETTLED) {
             finish(how);
         }
     }
 
     /** Messages that their sender believes accepted, and that are lost as its entry failed; told once. The committer's. */
-    int lostMessages() {
+    protected int lostMessages() {
         return 0;
     }
 
     /** What else is to be done when it is settled; on the committer's thread, or the withdrawing one. */
-    void settled(CommitOutcome how) {}
+    protected void settled(CommitOutcome how) {}
 
     /** The draft that it was in is on disk and told, or thrown away; also if it was settled before. On the committer's thread. */
-    void over() {}
+    protected void over() {}
 
     private void finish(CommitOutcome how) {
         settled(how);

@@ -7,9 +7,9 @@ import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.CommitOutcome.Unknown;
 
 /** Outcomes that are made in more than one place. */
-final class Outcomes {
+public final class Outcomes {
     /** Stored, without a message. */
-    static final CommitOutcome DONE = new Stored(0, 0);
+    public static final CommitOutcome DONE = new Stored(0, 0);
 
     private Outcomes() {}
 
@@ -22,7 +22,7 @@ final class Outcomes {
         return new Unknown("being stored, but the database did not answer within publishTimeout, " + millis + " ms");
     }
 
-    static Rejected unknownBranch(Object branch) {
+    public static Rejected unknownBranch(Object branch) {
         return new Rejected(ErrorCode.XA_UNKNOWN_BRANCH, "no prepared branch " + branch);
     }
 }

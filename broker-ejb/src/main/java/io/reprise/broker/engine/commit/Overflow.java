@@ -12,7 +12,7 @@ import io.reprise.broker.model.endpoint.OverflowPolicy;
  * after the entry that brings it; as long as they do, it may be over its quota by a bounded amount [spec 1.4, ADR 0009]. The
  * committer's.
  */
-final class Overflow {
+public final class Overflow {
     private final VpnDispatch dispatch;
 
     Overflow(VpnDispatch dispatch) {
@@ -25,7 +25,7 @@ final class Overflow {
      *
      * @param draftBytes what the draft has added so far, without the unit
      */
-    long limitBytes(EndpointConfig endpoint, EndpointState on, long draftBytes) {
+    public long limitBytes(EndpointConfig endpoint, EndpointState on, long draftBytes) {
         long quotaBytes = endpoint.settings().maxSpoolBytes();
         if (!discardsOld(endpoint.settings()) || !canDiscard(endpoint)) {
             return quotaBytes;
@@ -36,7 +36,7 @@ final class Overflow {
     }
 
     /** A message was admitted: if there is too much now, the oldest are to go once it is on disk. */
-    void admitted(EndpointConfig endpoint, EndpointState on, long addedBytes, Draft draft) {
+    public void admitted(EndpointConfig endpoint, EndpointState on, long addedBytes, Draft draft) {
         if (!on.replay().state().holdsBack()
                 && discardsOld(endpoint.settings())
                 && usedBytes(on, addedBytes) > endpoint.settings().maxSpoolBytes()) {

@@ -19,7 +19,7 @@ import java.util.Set;
  * committer goes on with everything else [spec 2.1, LOG.md L17]. What a publisher sends after one that waits, waits behind it; those who
  * give no name count as one publisher. A direct message on a subject of one that waits, waits behind it too [LOG.md L28]. The committer's.
  */
-final class ParkedPublishes {
+public final class ParkedPublishes {
     private static final Key NAMELESS = new Key(false, "");
 
     private final LogRoom room;
@@ -69,12 +69,12 @@ final class ParkedPublishes {
     }
 
     /** Whether one waits whose publisher sent these messages too. */
-    boolean isBehindAnother(List<EncodedMessage> messages) {
+    public boolean isBehindAnother(List<EncodedMessage> messages) {
         return !parked.isEmpty() && !Collections.disjoint(waiting.keySet(), publishers(messages));
     }
 
     /** Has an operation wait from now on; or on, if it was tried in vain. It is refused if too much waits. */
-    void park(Operation operation, List<EncodedMessage> messages) {
+    public void park(Operation operation, List<EncodedMessage> messages) {
         if (bytes + operation.entryBytes() > maxBytes) {
             refuse(operation, messages.size(), "and more than " + maxBytes + " B wait for room");
             return;
@@ -92,8 +92,8 @@ final class ParkedPublishes {
     }
 
     /** Has a direct message wait if a publish on its subject does; whether that is so. It is lost if too much waits. */
-    boolean parkIfBehind(FollowOperation follow) {
-        Key subject = new Key(true, follow.subject());
+    public boolean parkIfBehind(Operation follow, String topic) {
+        Key subject = new Key(true, topic);
         if (!waiting.containsKey(subject)) {
             return false;
         }
@@ -174,7 +174,7 @@ final class ParkedPublishes {
     }
 
     /** A unit is more than the log may ever hold, or has waited in vain. */
-    void refuse(Operation operation, int messages, String why) {
+    public void refuse(Operation operation, int messages, String why) {
         Rejected outcome = new Rejected(
                 ErrorCode.REPLAY_LOG_QUOTA_EXCEEDED,
                 "not stored: no room in the replay log for " + messages + (messages == 1 ? " message, " : " messages, ")

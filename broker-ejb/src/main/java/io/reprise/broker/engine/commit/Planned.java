@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What becomes of one message of a unit. */
-sealed interface Planned {
+public sealed interface Planned {
     /**
      * It is stored.
      *

@@ -21,7 +21,7 @@ final class PromotionLane {
     /** So long after the last guaranteed publish they have no entry of their own. */
     private static final long GIVE_WAY_NANOS = 20_000_000;
 
-    private final Queue<PromoteOperation> waiting = new ConcurrentLinkedQueue<>();
+    private final Queue<Operation> waiting = new ConcurrentLinkedQueue<>();
     private final Room room;
     /** From when on they may have an entry of their own; written by the committer. */
     private volatile long aloneFromNanos = System.nanoTime();
@@ -31,7 +31,7 @@ final class PromotionLane {
     }
 
     /** Puts one in; without room within {@code waitMillis} it is rejected, and false told. */
-    boolean offer(PromoteOperation operation, long waitMillis) {
+    boolean offer(Operation operation, long waitMillis) {
         if (!room.take(operation, waitMillis)) {
             operation.withdraw(new CommitOutcome.Rejected(
                     ErrorCode.BACK_PRESSURE, "not promoted: no room in the lane of " + room.totalKib() + " KiB"));
@@ -42,7 +42,7 @@ final class PromotionLane {
     }
 
     /** Whether none waits before it; asked by who put it in. */
-    boolean isFirst(PromoteOperation operation) {
+    boolean isFirst(Operation operation) {
         return waiting.peek() == operation;
     }
 
@@ -69,7 +69,7 @@ final class PromotionLane {
                 || draft.promotedBytes() >= (alone ? ALONE_BYTES : ASIDE_BYTES)) {
             return null;
         }
-        PromoteOperation next = waiting.poll();
+        Operation next = waiting.poll();
         while (next != null) {
             room.giveBack(next);
             if (next.take()) {

@@ -31,7 +31,7 @@ public final class SubjectHeads {
      * @param snapshotBytes the size of that
      * @param retainedMsgId the newest guaranteed one that was retained, 0 if none is known: what is direct and older doesn't replace it
      */
-    record Head(
+    public record Head(
             SubjectPosition position, long positionMillis, long snapshotMsgId, int snapshotBytes, long retainedMsgId) {
         static final Head UNKNOWN = new Head(SubjectPosition.NONE, 0, 0, 0, 0);
 

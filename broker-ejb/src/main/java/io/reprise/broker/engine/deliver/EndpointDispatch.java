@@ -1,13 +1,11 @@
 package io.reprise.broker.engine.deliver;
 
-import io.reprise.broker.engine.client.ClientTally;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.EndpointFigures;
-import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -73,8 +71,8 @@ public final class EndpointDispatch {
     // ---- flows ----
 
     /** Binds a consumer; see {@link io.reprise.broker.model.vpn.MessageVpn#bind}. */
-    public Flow bind(BindRequest request, ClientTally client) {
-        EngineFlow flow = new EngineFlow(this, request, client);
+    public Flow bind(EngineFlow flow) {
+
         synchronized (monitor) {
             refuseSelector(flow);
             monitor.flows().add(flow, config(), context().clock().instant());

@@ -7,16 +7,12 @@ import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
-import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.RedeliveryPolicy;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.FlowView;
-import io.reprise.broker.model.replay.ReplayRange;
-import io.reprise.broker.model.replay.ReplayRequest;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToIntFunction;
@@ -26,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * A consumer bound to an endpoint. Thread-safe: what it holds in flight is guarded by its {@link DispatchMonitor}, its end
  * by volatile fields.
  */
-final class EngineFlow implements Flow, Revocable {
+public abstract class EngineFlow implements Flow, Revocable {
     private final EndpointDispatch dispatch;
     private final BindRequest request;
     private final ClientTally client;
@@ -46,7 +42,7 @@ final class EngineFlow implements Flow, Revocable {
     private long redelivered;
     private long acknowledged;
 
-    EngineFlow(EndpointDispatch dispatch, BindRequest request, ClientTally client) {
+    protected EngineFlow(EndpointDispatch dispatch, BindRequest request, ClientTally client) {
         this.client = client;
         this.dispatch = dispatch;
         this.request = request;
@@ -71,29 +67,6 @@ final class EngineFlow implements Flow, Revocable {
     @Override
     public boolean isActive() {
         return !closed && dispatch.isActive(this);
-    }
-
-    @Override
-    public Optional<ReplayRange> startReplay(String replayId, ReplayRequest wanted) {
-        EndpointConfig endpoint = dispatch.config();
-        ReplayLink.Desk desk = dispatch.context().replays().desk();
-        if (endpoint.settings().accessType() != AccessType.EXCLUSIVE) {
-            throw BrokerException.refused(
-                    ErrorCode.REPLAY_NOT_EXCLUSIVE,
-                    "replay of " + endpoint.label() + " asked for by '" + request.clientName() + "'",
-                    "accessType=" + endpoint.settings().accessType().sempName(),
-                    "accessType=exclusive");
-        }
-        if (isActive()) {
-            return desk.start(endpoint, replayId, wanted);
-        }
-        if (desk.isSpent(endpoint, replayId)) {
-            return Optional.empty();
-        }
-        throw new BrokerException(
-                ErrorCode.REPLAY_NOT_ACTIVE_FLOW,
-                "replay of " + endpoint.label() + " asked for by '" + request.clientName()
-                        + "', which stands by: another flow gets its messages");
     }
 
     @Override

@@ -1,9 +1,13 @@
 package io.reprise.broker.engine.duty;
 
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
+import io.reprise.broker.model.publish.PendingOutcome;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,8 +70,23 @@ public final class SnapshotSweeper implements Duty {
             }
         }
         return !expired.isEmpty()
-                && core.expireSnapshots(expired).await() instanceof Stored
+                && expireSnapshots(expired).await() instanceof Stored
                 && expired.size() == oldest.size()
                 && oldest.size() == BATCH;
+    }
+
+    private PendingOutcome expireSnapshots(List<MessageSlot> expired) {
+        return core.count(0, draft -> {
+            int gone = 0;
+            for (MessageSlot slot : expired) {
+                int generation = draft.state().snapshots().generationOf(slot.msgId());
+                AckRef ref = new AckRef(VpnState.SNAPSHOTS, generation, slot.msgId(), slot.sizeBytes());
+                if (draft.isOn(ref)) {
+                    draft.remove(ref, Removal.EXPIRED);
+                    gone++;
+                }
+            }
+            return gone;
+        });
     }
 }

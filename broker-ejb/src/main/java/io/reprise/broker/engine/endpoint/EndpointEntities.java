@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.endpoint;
 
+import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.object.ObjectRows;
-import io.reprise.broker.engine.routing.RoutingTable;
 import io.reprise.broker.engine.store.SettingsJson;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.store.EndpointEntity;

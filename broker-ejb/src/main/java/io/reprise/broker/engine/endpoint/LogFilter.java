@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.endpoint;
 
-import io.reprise.broker.engine.routing.RoutingTable;
+import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.model.topic.TopicName;
 import org.jspecify.annotations.Nullable;
 

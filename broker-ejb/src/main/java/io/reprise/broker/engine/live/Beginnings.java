@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.live;
 
 import io.reprise.broker.engine.live.Beginning.Chosen;
-import io.reprise.broker.engine.routing.SubscriptionTrie;
+import io.reprise.broker.engine.match.SubscriptionTrie;
 import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.SubjectPosition;

@@ -5,7 +5,7 @@ import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
-import io.reprise.broker.engine.routing.EndpointIds;
+import io.reprise.broker.engine.match.EndpointIds;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.SnapshotView;

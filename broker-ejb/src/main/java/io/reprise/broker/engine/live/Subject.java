@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.live;
 
-import io.reprise.broker.engine.routing.EndpointIds;
+import io.reprise.broker.engine.match.EndpointIds;
 import io.reprise.broker.model.live.SubjectPosition;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.live;
 
-import io.reprise.broker.engine.routing.EndpointIds;
-import io.reprise.broker.engine.routing.SubscriptionTrie;
+import io.reprise.broker.engine.match.EndpointIds;
+import io.reprise.broker.engine.match.SubscriptionTrie;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.replay;
 
-import io.reprise.broker.engine.commit.ReplayFeed;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.DispatchFigures;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
@@ -59,7 +58,8 @@ final class ReplayFeeder {
             Standing standing = standing();
             EndpointReplay replay = standing.replay();
             if (replay.state() == ReplayState.PENDING_COMPLETE && standing.copies() == 0) {
-                core.endReplay(endpointId, replay.generation(), ReplayFailure.NONE)
+                new ReplayDecider(core)
+                        .end(endpointId, replay.generation(), ReplayFailure.NONE)
                         .await();
                 return 0;
             }
@@ -118,7 +118,8 @@ final class ReplayFeeder {
     /** One step; false if it can't go on now. */
     private boolean feed(EndpointReplay replay, int most) {
         Found found = look(replay, most);
-        CommitOutcome outcome = core.feed(new ReplayFeed(
+        CommitOutcome outcome = new ReplayDecider(core)
+                .feed(new ReplayFeed(
                         endpointId, replay.generation(), replay.cursorMsgId(), found.throughMsgId(), found.messages()))
                 .await();
         boolean noRoom = outcome instanceof CommitOutcome.Stored stored

@@ -1,12 +1,10 @@
 package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.DispatchTimer;
 import io.reprise.broker.engine.deliver.Woken;
 import io.reprise.broker.engine.duty.Duty;
 import io.reprise.broker.engine.duty.SteadyDuty;
 import io.reprise.broker.engine.state.EndpointState;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,17 +19,13 @@ public final class ReplayFeeders implements Duty {
     private final VpnCore core;
     private final LogReader log;
     private final Executor executor;
-    private final DispatchTimer timer;
-    private final InstantSource clock;
     private final Map<Long, Woken> feeders = new ConcurrentHashMap<>();
 
     /** @param executor where feeders work; they block for the database */
-    public ReplayFeeders(VpnCore core, LogReader log, Executor executor, DispatchTimer timer, InstantSource clock) {
+    ReplayFeeders(VpnCore core, Executor executor) {
         this.core = core;
-        this.log = log;
+        this.log = new LogReader(core.store(), core.entries());
         this.executor = executor;
-        this.timer = timer;
-        this.clock = clock;
     }
 
     /** An endpoint's replay may go on, or has changed. Only hands over. */
@@ -40,13 +34,13 @@ public final class ReplayFeeders implements Duty {
     }
 
     private Woken feeder(long endpointId) {
-        ReplayFeeder feeder = new ReplayFeeder(core, log, clock, endpointId);
+        ReplayFeeder feeder = new ReplayFeeder(core, log, core.clock(), endpointId);
         String name =
                 "replay of endpoint " + endpointId + " of VPN '" + core.store().vpn() + "'";
         return new Woken(executor, new SteadyDuty(name, () -> {
             long againMillis = feeder.run();
             if (againMillis > 0) {
-                timer.after(againMillis, () -> wake(endpointId));
+                core.timer().after(againMillis, () -> wake(endpointId));
             }
         }));
     }

@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.replay;
 
-import io.reprise.broker.engine.commit.ReplayOrder;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.log.MessageSlot;

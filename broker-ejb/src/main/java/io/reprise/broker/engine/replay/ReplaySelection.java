@@ -4,7 +4,7 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.StoredContent;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
-import io.reprise.broker.engine.routing.RoutingTable;
+import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.topic.TopicFilter;

@@ -1,4 +1,4 @@
-/** The replay log as it is read, and replays of it [spec 2]. */
+/** The Replay singleton: the replay log, the decisions of a replay, and the feeders that advance it. */
 @NullMarked
 package io.reprise.broker.engine.replay;
 

@@ -1,4 +1,4 @@
-/** Which endpoints attract a topic: the subscriptions of a VPN (spec 1.3). */
+/** The Routing singleton: endpoints, subscriptions, and the decisions that route and store published messages. */
 @NullMarked
 package io.reprise.broker.engine.routing;
 

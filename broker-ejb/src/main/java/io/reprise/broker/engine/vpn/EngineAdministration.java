@@ -4,25 +4,20 @@ import io.reprise.broker.engine.change.ConfigurationDraft;
 import io.reprise.broker.engine.change.VpnSteps;
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.DispatchCounters;
-import io.reprise.broker.engine.deliver.DispatchFigures;
 import io.reprise.broker.engine.deliver.DispatchTotals;
-import io.reprise.broker.engine.deliver.EndpointDispatch;
-import io.reprise.broker.engine.endpoint.EndpointConfig;
-import io.reprise.broker.engine.endpoint.ReplayLogConfig;
+import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.metrics.ReplayLogFigures;
-import io.reprise.broker.engine.state.EndpointFigures;
+import io.reprise.broker.engine.replay.CallerReplays;
+import io.reprise.broker.engine.routing.EngineEndpoints;
 import io.reprise.broker.engine.state.VpnFigures;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.management.ClientView;
 import io.reprise.broker.model.management.EndpointMessages;
-import io.reprise.broker.model.management.EndpointStatistics;
-import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.management.FlowView;
+import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.ReplayLogView;
 import io.reprise.broker.model.management.VpnAdministration;
@@ -33,32 +28,28 @@ import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.replay.Replays;
 import io.reprise.broker.model.topic.TopicFilter;
-import java.time.InstantSource;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.Redelivery;
+import io.reprise.broker.model.vpn.Replay;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** A VPN as administrators see it. Thread-safe; reads go to concurrent maps, changes through the committer [LOG.md L6]. */
-final class EngineAdministration implements VpnAdministration {
+final class EngineAdministration extends EngineEndpoints implements VpnAdministration {
     private final VpnLife life;
     private final Function<String, VpnView> stored;
-    private final InstantSource clock;
 
     /** @param stored a VPN as the database has it, for while nobody serves it here */
-    EngineAdministration(VpnLife life, Function<String, VpnView> stored, InstantSource clock) {
+    EngineAdministration(VpnLife life, Function<String, VpnView> stored, FeatureHost features) {
+        super(features.scope(Caller.management(life.vpn()), life));
         this.life = life;
         this.stored = stored;
-        this.clock = clock;
     }
 
     private VpnCore core() {
         return life.tenure().core();
-    }
-
-    private EndpointChanges changes() {
-        VpnCore core = core();
-        return new EndpointChanges(core, clock);
     }
 
     @Override
@@ -76,63 +67,18 @@ final class EngineAdministration implements VpnAdministration {
 
     @Override
     public VpnView changeVpn(VpnSettings settings, long expectedVersion) {
-        return ConfigurationDraft.committed(
-                        core(), clock, draft -> new VpnSteps(draft).change(settings, expectedVersion))
+        return ConfigurationDraft.committed(core(), draft -> new VpnSteps(draft).change(settings, expectedVersion))
                 .view();
     }
 
     @Override
-    public EndpointView createEndpoint(
-            EndpointKind kind, String name, EndpointSettings settings, List<TopicFilter> subscriptions) {
-        return changes().create(kind, name, settings, subscriptions).view();
-    }
-
-    @Override
-    public EndpointView changeEndpoint(
-            EndpointKind kind, String name, EndpointSettings settings, long expectedVersion) {
-        return changes().change(kind, name, settings, expectedVersion).view();
-    }
-
-    @Override
-    public void deleteEndpoint(EndpointKind kind, String name, long expectedVersion) {
-        changes().delete(kind, name, expectedVersion);
-    }
-
-    @Override
-    public void addSubscription(EndpointKind kind, String name, TopicFilter filter) {
-        changes().subscribe(kind, name, filter);
-    }
-
-    @Override
-    public void removeSubscription(EndpointKind kind, String name, TopicFilter filter) {
-        changes().unsubscribe(kind, name, filter);
-    }
-
-    @Override
-    public Optional<EndpointView> endpoint(EndpointKind kind, String name) {
-        return Optional.ofNullable(core().directory().byName(kind, name)).map(EndpointConfig::view);
-    }
-
-    @Override
-    public List<EndpointView> endpoints(EndpointKind kind, String afterName, int limit) {
-        return core().directory().page(kind, afterName, limit).stream()
-                .map(EndpointConfig::view)
-                .toList();
-    }
-
-    @Override
-    public int endpointCount(EndpointKind kind) {
-        return core().directory().count(kind);
-    }
-
-    @Override
     public EndpointMessages messages(EndpointKind kind, String name) {
-        return new EngineMessages(life, kind, name);
+        return scope.host().instance(Redelivery.class).messages(scope.caller(), kind, name);
     }
 
     @Override
     public VpnObjects objects() {
-        return new EngineObjects(life, clock);
+        return new EngineObjects(life);
     }
 
     @Override
@@ -147,41 +93,41 @@ final class EngineAdministration implements VpnAdministration {
 
     @Override
     public Replays replays() {
-        return life.replays();
+        return new CallerReplays(scope.host().instance(Replay.class), scope.caller());
     }
 
     @Override
     public Optional<ReplayLogView> replayLogView() {
-        return Optional.ofNullable(core().directory().replayLog()).map(ReplayLogConfig::view);
+        return logs().replayLogView();
     }
 
-    private ReplayLogChanges replayLogChanges() {
-        return new ReplayLogChanges(core(), clock);
+    private ReplayLogAdministration logs() {
+        return scope.host().instance(Replay.class).logs(scope.caller());
     }
 
     @Override
     public ReplayLogView createReplayLog(String name, ReplayLogSettings settings) {
-        return replayLogChanges().create(name, settings).view();
+        return logs().createReplayLog(name, settings);
     }
 
     @Override
     public ReplayLogView changeReplayLog(String name, ReplayLogSettings settings, long expectedVersion) {
-        return replayLogChanges().change(name, settings, expectedVersion).view();
+        return logs().changeReplayLog(name, settings, expectedVersion);
     }
 
     @Override
     public void deleteReplayLog(String name, long expectedVersion) {
-        replayLogChanges().delete(name, expectedVersion);
+        logs().deleteReplayLog(name, expectedVersion);
     }
 
     @Override
     public void addReplayLogFilter(String name, TopicFilter filter) {
-        replayLogChanges().addFilter(name, filter);
+        logs().addReplayLogFilter(name, filter);
     }
 
     @Override
     public void removeReplayLogFilter(String name, TopicFilter filter) {
-        replayLogChanges().removeFilter(name, filter);
+        logs().removeReplayLogFilter(name, filter);
     }
 
     /** Empty if the VPN has no replay log, or is not served here now. */
@@ -197,51 +143,13 @@ final class EngineAdministration implements VpnAdministration {
 
     @Override
     public ReplayLog replayLog() {
-        return new EngineReplayLog(life, clock);
-    }
-
-    @Override
-    public EndpointStatistics endpointStatistics(EndpointKind kind, String name) {
-        VpnCore core = core();
-        EndpointConfig endpoint = EndpointChanges.require(core, kind, name);
-        EndpointDispatch dispatch = EngineMessages.dispatch(core, endpoint);
-        return core.dispatch().betweenEntries(() -> statistics(dispatch));
-    }
-
-    private static EndpointStatistics statistics(EndpointDispatch dispatch) {
-        DispatchFigures figures = dispatch.figures();
-        DispatchCounters counters = figures.counters();
-        EndpointFigures durable = dispatch.durable();
-        return new EndpointStatistics(
-                durable.messages(),
-                durable.sizeBytes(),
-                figures.buffered(),
-                figures.inFlight(),
-                figures.inDoubt(),
-                durable.reservedMessages(),
-                figures.delayed(),
-                figures.held(),
-                figures.flows(),
-                figures.activeFlows(),
-                counters.accepted(),
-                counters.acknowledged(),
-                counters.redelivered(),
-                counters.expired(),
-                counters.undeliverable(),
-                counters.consumerRejected(),
-                counters.overflowed(),
-                counters.retried(),
-                counters.discarded(),
-                counters.rejected(),
-                durable.oldestMsgId(),
-                durable.newestMsgId());
+        return logs().replayLog();
     }
 
     @Override
     public List<FlowView> flows(EndpointKind kind, String name) {
         VpnCore core = core();
-        return EngineMessages.dispatch(core, EndpointChanges.require(core, kind, name))
-                .flows();
+        return core.dispatchOf(core.endpoint(kind, name)).flows();
     }
 
     @Override

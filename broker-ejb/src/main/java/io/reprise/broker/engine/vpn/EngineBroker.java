@@ -1,9 +1,12 @@
 package io.reprise.broker.engine.vpn;
 
-import io.reprise.broker.engine.client.ClientTally;
 import io.reprise.broker.engine.duty.SteadyDuty;
 import io.reprise.broker.engine.endpoint.VpnConfig;
+import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.metrics.EngineMetrics;
+import io.reprise.broker.engine.redelivery.RedeliveryService;
+import io.reprise.broker.engine.replay.ReplayService;
+import io.reprise.broker.engine.routing.RoutingService;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.store.FencedException;
@@ -21,8 +24,12 @@ import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Redelivery;
+import io.reprise.broker.model.vpn.Replay;
+import io.reprise.broker.model.vpn.Routing;
 import io.reprise.broker.model.vpn.VpnEndListeners;
 import io.reprise.broker.model.vpn.VpnName;
 import java.io.IOException;
@@ -60,6 +67,7 @@ public final class EngineBroker implements Broker {
 
     private final Supplier<? extends VpnCatalog> connector;
     private final Tenure.EngineParts parts;
+    private final FeatureHost features = new FeatureHost(this::life);
     private final EngineMetrics metrics = new EngineMetrics();
     private final Map<String, HealthCheck> reported = new ConcurrentSkipListMap<>();
     private final Map<Class<?>, Object> shared = new HashMap<>();
@@ -82,10 +90,11 @@ public final class EngineBroker implements Broker {
             EngineSettings settings,
             InstantSource clock) {
         this.connector = connector;
-        this.parts = new Tenure.EngineParts(threads, settings, clock, () -> false);
+        this.parts = new Tenure.EngineParts(threads, settings, clock, features);
         this.vpns = new EngineVpns(this::connected, this::databaseTrouble, parts, metrics, alarms, events);
         this.history = new HistoryWatch(() -> connected().historyListLength(), vpns::names, alarms, clock);
         this.definitions = new EngineDefinitions(new KnownVpns(), parts.clock());
+        shared.put(FeatureHost.class, features);
         shared.put(Events.class, events);
         shared.put(Alarms.class, alarms);
         metrics.pushesFrom(each -> vpns.names()
@@ -100,8 +109,7 @@ public final class EngineBroker implements Broker {
                 .forEach(life -> administration(life)
                         .replayLogFigures()
                         .ifPresent(figures -> each.accept(life.vpn(), figures))));
-        metrics.liveFrom(each -> vpns.lives()
-                .forEach(life -> each.accept(life.vpn(), new EngineLive(life, ClientTally.NOBODY, "").statistics())));
+        metrics.liveFrom(each -> vpns.lives().forEach(life -> each.accept(life.vpn(), life.liveStatistics())));
         vpns.enter(DEFAULT_VPN);
     }
 
@@ -116,6 +124,7 @@ public final class EngineBroker implements Broker {
             EngineSettings settings,
             InstantSource clock) {
         EngineBroker broker = new EngineBroker(connector, threads, settings, clock);
+        startFeatures(broker.features);
         boolean done = false;
         try {
             List<VpnLife> others = broker.connect();
@@ -131,7 +140,14 @@ public final class EngineBroker implements Broker {
         }
     }
 
-    /** Starts a broker in the background; until it is up its VPNs say {@code VPN_STARTING}. */
+    /** Starts the three singletons as plain objects, where there is no container to do so. */
+    static void startFeatures(FeatureHost features) {
+        new RoutingService().start(features);
+        new RedeliveryService().start(features);
+        new ReplayService().start(features);
+    }
+
+    /** Starts a broker in the background. Calls fail with {@code VPN_STARTING} until it is up and the container has started the singletons. */
     public static EngineBroker openSoon(
             Supplier<? extends VpnCatalog> connector,
             EngineThreads threads,
@@ -270,19 +286,27 @@ public final class EngineBroker implements Broker {
 
     @Override
     public MessageVpn vpn(String name) {
-        return vpn(life(name));
-    }
-
-    private EngineVpn vpn(VpnLife life) {
-        return new EngineVpn(life, administration(life), parts.threads().duties());
+        return features.instance(Routing.class).connect(Caller.management(name));
     }
 
     @Override
     public MessageVpn vpn(String name, ClientIdentity client) {
-        VpnLife life = life(name);
-        return new ClientVpn(
-                        vpn(life).of(client.username()), life, life.accesses().of(client))
-                .connected();
+        return features.instance(Routing.class).connect(Caller.client(name, client));
+    }
+
+    @Override
+    public Routing routing() {
+        return features.reference(Routing.class);
+    }
+
+    @Override
+    public Replay replay() {
+        return features.reference(Replay.class);
+    }
+
+    @Override
+    public Redelivery redelivery() {
+        return features.reference(Redelivery.class);
     }
 
     @Override
@@ -311,7 +335,7 @@ public final class EngineBroker implements Broker {
     }
 
     private EngineAdministration administration(VpnLife life) {
-        return new EngineAdministration(life, this::stored, parts.clock());
+        return new EngineAdministration(life, this::stored, features);
     }
 
     /** A VPN as the database has it, whoever serves it. */

@@ -111,7 +111,7 @@ final class EngineDefinitions implements BrokerDefinitions {
             return new Planned(
                     vpn,
                     false,
-                    core.atBoundary(state -> VpnImport.plan(ConfigurationDraft.of(core, state, clock), vpn, options)));
+                    core.atBoundary(state -> VpnImport.plan(ConfigurationDraft.of(core, state), vpn, options)));
         }
         try {
             VpnName.of(vpn.name());
@@ -187,7 +187,7 @@ final class EngineDefinitions implements BrokerDefinitions {
     private void change(Planned planned, ImportOptions options) {
         VpnCore core = core(planned.vpn().name());
         core.configure(state -> {
-                    ConfigurationDraft draft = ConfigurationDraft.of(core, state, clock);
+                    ConfigurationDraft draft = ConfigurationDraft.of(core, state);
                     requireSame(planned, VpnImport.plan(draft, planned.vpn(), options));
                     return draft.plan(core);
                 })

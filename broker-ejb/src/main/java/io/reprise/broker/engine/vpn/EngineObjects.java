@@ -1,31 +1,31 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.engine.change.ConfigurationDraft;
+import io.reprise.broker.engine.change.ObjectSteps;
 import io.reprise.broker.engine.object.ObjectDirectory;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.settings.AttributeValues;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The objects of the VPN that is served now. Thread-safe; holds no state of its own. */
 final class EngineObjects implements VpnObjects {
     private final VpnLife life;
-    private final InstantSource clock;
 
-    EngineObjects(VpnLife life, InstantSource clock) {
+    EngineObjects(VpnLife life) {
         this.life = life;
-        this.clock = clock;
     }
 
     private ObjectDirectory directory() {
         return life.tenure().core().directory().objects();
     }
 
-    private ObjectChanges changes() {
-        return new ObjectChanges(life.tenure().core(), clock);
+    private ObjectView committed(Function<ObjectSteps, ObjectView> step) {
+        return ConfigurationDraft.committed(life.tenure().core(), draft -> step.apply(new ObjectSteps(draft)));
     }
 
     @Override
@@ -45,16 +45,17 @@ final class EngineObjects implements VpnObjects {
 
     @Override
     public ObjectView create(ObjectName name, AttributeValues values) {
-        return changes().create(name, values);
+        name.kind().checkName(name.name());
+        return committed(steps -> steps.create(name, values));
     }
 
     @Override
     public ObjectView change(ObjectName name, AttributeValues values, long expectedVersion) {
-        return changes().change(name, values, expectedVersion);
+        return committed(steps -> steps.change(name, values, expectedVersion));
     }
 
     @Override
     public void delete(ObjectName name, long expectedVersion) {
-        changes().delete(name, expectedVersion);
+        ConfigurationDraft.commit(life.tenure().core(), draft -> new ObjectSteps(draft).delete(name, expectedVersion));
     }
 }

@@ -7,8 +7,6 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.duty.Checkpointer;
 import io.reprise.broker.engine.duty.Compactor;
 import io.reprise.broker.engine.duty.Duty;
-import io.reprise.broker.engine.duty.ExpirySweeper;
-import io.reprise.broker.engine.duty.OverflowEvictor;
 import io.reprise.broker.engine.duty.OwnershipWatch;
 import io.reprise.broker.engine.duty.Reclaimer;
 import io.reprise.broker.engine.duty.SnapshotSweeper;
@@ -17,11 +15,16 @@ import io.reprise.broker.engine.duty.UploadSweeper;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.endpoint.EndpointEntities;
+import io.reprise.broker.engine.feature.AccessWatch;
+import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.live.LiveParts;
 import io.reprise.broker.engine.live.LiveSide;
-import io.reprise.broker.engine.replay.LogReader;
-import io.reprise.broker.engine.replay.ReplayFeeders;
-import io.reprise.broker.engine.routing.RoutingTable;
+import io.reprise.broker.engine.match.RoutingTable;
+import io.reprise.broker.engine.redelivery.Settlements;
+import io.reprise.broker.engine.routing.Publishing;
+import io.reprise.broker.engine.routing.SubscriptionChanges;
+import io.reprise.broker.engine.routing.TemporaryEndpoints;
 import io.reprise.broker.engine.state.Recovery;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.ErrorCode;
@@ -29,20 +32,22 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
  * One ownership of a VPN: recovered, running with its committer and duties, ended once. Started by the thread that opens the
  * VPN; ended by its committer or by {@link #close}.
  */
-final class Tenure {
+final class Tenure implements VpnEpoch {
     private static final System.Logger LOG = System.getLogger(Tenure.class.getName());
 
     private final VpnStore store;
@@ -55,7 +60,8 @@ final class Tenure {
     private final AtomicLong durableTailFrom = new AtomicLong();
     private final List<ScheduledFuture<?>> duties = new CopyOnWriteArrayList<>();
     private final SteadyDuty ownershipWatch;
-    private final TemporaryEndpoints temporaries;
+    private final FeatureHost features;
+    private final Map<Class<?>, Object> featureState;
     private final AccessWatch access = new AccessWatch();
     private final long foldedEntries;
     private final long recoveredCommitNo;
@@ -92,39 +98,47 @@ final class Tenure {
                         settings.cacheBytes(),
                         settings.leastMarkAge(),
                         settings.forcedMarkAge(),
-                        settings.replayLogWait(),
-                        parts.trimmingIsHeld()),
+                        settings.replayLogWait()),
                 threads.wakeUps(),
                 threads.timer(),
                 clock,
                 counters,
-                listener);
+                listener,
+                Settlements::new);
+        // First in the log: interrupted deliveries are counted before they are presented again.
+        Settlements.countUnsettled(core);
+        Publishing publishing = new Publishing(core, recovered.state());
         this.live = new LiveSide(new LiveParts(
                 store.vpn(),
                 core.reader(),
-                core.liveStore(),
+                publishing.liveStore(threads.wakeUps()),
                 threads.wakeUps(),
                 threads.timer(),
                 clock,
                 () -> directory.vpn().settings()));
-        this.temporaries = new TemporaryEndpoints(core, clock, leftOver);
+        this.features = parts.features();
+        this.featureState = Map.of(
+                Publishing.class,
+                publishing,
+                TemporaryEndpoints.class,
+                new TemporaryEndpoints(core, leftOver),
+                SubscriptionChanges.class,
+                new SubscriptionChanges(core));
     }
 
     /**
      * What every VPN of an engine shares.
      *
-     * @param trimmingIsHeld whether replay logs may not be trimmed now for what is published; never but in tests
      * @param standbyLook of VPNs that stand by, one at a time may wait for its owner to go: else they would hold all the duties' threads
      */
     record EngineParts(
             EngineThreads threads,
             EngineSettings settings,
             InstantSource clock,
-            BooleanSupplier trimmingIsHeld,
+            FeatureHost features,
             Semaphore standbyLook) {
-        EngineParts(
-                EngineThreads threads, EngineSettings settings, InstantSource clock, BooleanSupplier trimmingIsHeld) {
-            this(threads, settings, clock, trimmingIsHeld, new Semaphore(1));
+        EngineParts(EngineThreads threads, EngineSettings settings, InstantSource clock, FeatureHost features) {
+            this(threads, settings, clock, features, new Semaphore(1));
         }
     }
 
@@ -148,19 +162,17 @@ final class Tenure {
      * @param ended told once how the committer ended, on its thread
      */
     void start(Consumer<CoreEnd> ended) {
-        OverflowEvictor evictor = new OverflowEvictor(core, threads.duties(), "overflow of VPN '" + store.vpn() + "'");
-        core.dispatch().onOverflow(evictor::wake);
+
         core.onLive(live);
-        ReplayFeeders feeders =
-                new ReplayFeeders(core, new LogReader(store, core.entries()), threads.duties(), threads.timer(), clock);
-        core.replays().onStep(feeders::wake);
-        temporaries.deleteLeftOver();
+
+        state(TemporaryEndpoints.class).deleteLeftOver();
         Thread committer = threads.committers().newThread(() -> {
             CoreEnd end = CoreEnd.REBUILD;
             try {
                 end = core.run();
             } finally {
                 over = true;
+                features.epochEnded(this);
                 live.end("VPN '" + store.vpn() + "' is not served here now");
                 duties.forEach(duty -> duty.cancel(false));
                 store.close();
@@ -168,22 +180,18 @@ final class Tenure {
             }
         });
         committer.setName("reprise-committer-" + store.vpn());
-        committer.start();
+
         every(settings.checkpointInterval(), "checkpoint", new Checkpointer(core, durableTailFrom));
         every(settings.dutyInterval(), "reclaiming", new Reclaimer(core, durableTailFrom));
         every(settings.dutyInterval(), "compaction", new Compactor(core, durableTailFrom));
-        every(settings.dutyInterval(), "expiry", new ExpirySweeper(core, clock));
         every(settings.dutyInterval(), "snapshots", new SnapshotSweeper(core, clock));
         every(settings.snapshotFlushInterval(), "direct snapshots", live::flush);
         every(settings.dutyInterval(), "history", live::age);
-        every(settings.dutyInterval(), "overflow", evictor);
-        every(settings.dutyInterval(), "replays", feeders);
-        every(settings.dutyInterval(), "held dead messages", core.dispatch()::releaseHeld);
-        every(settings.dutyInterval(), "delayed messages", core.dispatch()::offerDue);
         every(settings.dutyInterval(), "upload sweep", new UploadSweeper(core));
-        every(settings.dutyInterval(), "temporary endpoints", temporaries);
         every(settings.dutyInterval(), "access", access);
         every(settings.dutyInterval(), "ownership watch", ownershipWatch);
+        features.epochStarted(this);
+        committer.start();
     }
 
     private SteadyDuty steady(String name, Duty duty) {
@@ -194,7 +202,7 @@ final class Tenure {
         every(interval, name, steady(name, duty));
     }
 
-    private void every(Duration interval, String name, SteadyDuty duty) {
+    private Runnable every(Duration interval, String name, SteadyDuty duty) {
         long millis = interval.toMillis();
         try {
             ScheduledFuture<?> scheduled =
@@ -203,8 +211,10 @@ final class Tenure {
             if (over) {
                 scheduled.cancel(false);
             }
+            return () -> scheduled.cancel(false);
         } catch (RejectedExecutionException e) {
             LOG.log(System.Logger.Level.WARNING, name + " refused: the server is stopping", e);
+            return () -> {};
         }
     }
 
@@ -256,23 +266,38 @@ final class Tenure {
         return ownershipWatch.lastFault();
     }
 
-    VpnCore core() {
+    @Override
+    public VpnCore core() {
         return core;
     }
 
-    TemporaryEndpoints temporaries() {
-        return temporaries;
+    @Override
+    public <T> T state(Class<T> type) {
+        return type.cast(Objects.requireNonNull(featureState.get(type)));
     }
 
-    AccessWatch access() {
+    @Override
+    public Executor background() {
+        return threads.duties();
+    }
+
+    @Override
+    public Runnable schedule(String name, Duty task) {
+        return every(settings.dutyInterval(), name, steady(name, task));
+    }
+
+    @Override
+    public AccessWatch access() {
         return access;
     }
 
-    LiveSide live() {
+    @Override
+    public LiveSide live() {
         return live;
     }
 
-    long originBits() {
+    @Override
+    public long originBits() {
         return originBits;
     }
 

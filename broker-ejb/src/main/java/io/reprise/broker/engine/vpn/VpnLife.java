@@ -1,13 +1,16 @@
 package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.access.ClientAccesses;
+import io.reprise.broker.engine.change.VpnSteps;
 import io.reprise.broker.engine.client.Clients;
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.CommitListener;
 import io.reprise.broker.engine.commit.CoreEnd;
+import io.reprise.broker.engine.feature.LocalVpn;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.vpn.HealthCheck;
 import java.time.Duration;
@@ -22,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * and ends it. Opening runs on the duties' threads, one at a time; the rest is guarded by this object's monitor, never held
  * across I/O.
  */
-final class VpnLife {
+final class VpnLife implements LocalVpn {
     private static final System.Logger LOG = System.getLogger(VpnLife.class.getName());
     private static final long RETRY_MILLIS = 1_000;
     /** A standby looks ever less often; each look waits for the owner to go, so that a takeover is not late for it [LOG.md L10]. */
@@ -33,7 +36,6 @@ final class VpnLife {
     private final Tenure.EngineParts parts;
     private final CommitCounters counters;
     private final CommitListener listener;
-    private final EngineReplays replays;
     private final Clients clients;
     private final ClientAccesses accesses;
     private VpnStatus status = VpnStatus.STARTING;
@@ -65,12 +67,13 @@ final class VpnLife {
         this.parts = parts;
         this.counters = counters;
         this.listener = listener;
-        this.replays = new EngineReplays(this, parts.clock());
+
         this.clients = new Clients(parts.clock());
         accesses = new ClientAccesses(vpn);
     }
 
-    String vpn() {
+    @Override
+    public String vpn() {
         return vpn;
     }
 
@@ -102,26 +105,26 @@ final class VpnLife {
                 isStalled ? "at one log entry for " + busy.toSeconds() + " s" : detail());
     }
 
-    EngineReplays replays() {
-        return replays;
-    }
-
     /** Its clients on this server, whoever serves it. */
-    Clients clients() {
+    @Override
+    public Clients clients() {
         return clients;
     }
 
     /** What its clients may, whoever serves it. */
-    ClientAccesses accesses() {
+    @Override
+    public ClientAccesses accesses() {
         return accesses;
     }
 
-    CommitCounters counters() {
+    @Override
+    public CommitCounters counters() {
         return counters;
     }
 
     /** Who serves it now. */
-    synchronized Tenure tenure() {
+    @Override
+    public synchronized Tenure tenure() {
         Tenure current = tenure;
         if (current == null) {
             if (gone) {
@@ -166,13 +169,19 @@ final class VpnLife {
         return current != null && current.isClockRefused();
     }
 
+    LiveStatistics liveStatistics() {
+        Tenure current = tenureOrNull();
+        return current == null ? LiveStatistics.NONE : current.live().statistics();
+    }
+
     /** What waits for the committer of whoever serves it. */
     int waitingOperations() {
         Tenure current = tenureOrNull();
         return current == null ? 0 : current.core().waitingOperations();
     }
 
-    synchronized @Nullable Tenure tenureOrNull() {
+    @Override
+    public synchronized @Nullable Tenure tenureOrNull() {
         return tenure;
     }
 
@@ -184,7 +193,7 @@ final class VpnLife {
             store.close();
             return;
         }
-        opened.core().replays().onAsked(replays);
+
         boolean started = false;
         try {
             opened.start(end -> ended(opened, end));
@@ -214,8 +223,7 @@ final class VpnLife {
      */
     private void createPermanent(Tenure opened) {
         try {
-            new EndpointChanges(opened.core(), parts.clock()).createDeadMessageQueue();
-            new ObjectChanges(opened.core(), parts.clock()).createPermanent();
+            VpnSteps.createPermanent(opened.core());
         } catch (BrokerException e) {
             LOG.log(System.Logger.Level.WARNING, "what each VPN has can't all be made in VPN '" + vpn + "'", e);
         }

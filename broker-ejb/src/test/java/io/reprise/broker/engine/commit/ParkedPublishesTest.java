@@ -2,8 +2,6 @@ package io.reprise.broker.engine.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.access.PublishRight;
-import io.reprise.broker.engine.client.ClientTally;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.state.VpnState;
@@ -42,8 +40,7 @@ class ParkedPublishesTest {
         }
     };
 
-    private final PublishTally noTally = new PublishTally(counters, listener, ClientTally.NOBODY, 0);
-    private final LogRoom room = new LogRoom(state, directory, () -> false);
+    private final LogRoom room = new LogRoom(state, directory);
     private final ParkedPublishes parked =
             new ParkedPublishes(room, intake, counters, listener, WAIT_NANOS, 3 * QUOTA_BYTES);
 
@@ -65,10 +62,9 @@ class ParkedPublishesTest {
         return List.of(EncodedMessage.of(builder.build()));
     }
 
-    private UnitOperation park(int sizeBytes, @Nullable String publisher) {
+    private Operation park(int sizeBytes, @Nullable String publisher) {
         List<EncodedMessage> messages = message(sizeBytes, publisher, 1);
-        UnitOperation operation = new UnitOperation(
-                messages, List.of(), PublishRight.UNBOUND, false, new UndecidedSubjects(), noTally, 10_000);
+        Operation operation = new DecidedOperation(64 + messages.get(0).entryBytes(), (decided, draft) -> true, 10_000);
         operation.take();
         parked.park(operation, messages);
         return operation;

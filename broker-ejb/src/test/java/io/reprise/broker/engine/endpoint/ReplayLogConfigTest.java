@@ -2,7 +2,7 @@ package io.reprise.broker.engine.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.routing.RoutingTable;
+import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.store.ReplayLogEntity;
 import io.reprise.broker.model.topic.TopicFilter;

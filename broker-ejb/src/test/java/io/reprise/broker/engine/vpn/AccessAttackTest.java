@@ -7,8 +7,8 @@ import static io.reprise.broker.engine.vpn.Acl.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.engine.access.ClientAccess;
 import io.reprise.broker.engine.access.Revocable;
+import io.reprise.broker.engine.feature.AccessWatch;
 import io.reprise.broker.engine.object.ObjectDirectory;
 import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.model.access.ClientIdentity;
@@ -138,7 +138,7 @@ class AccessAttackTest {
         broker.createQueue("q", owned("alice", Permission.NO_ACCESS));
         acl.change("default", DefaultAction.DISALLOW, DefaultAction.DISALLOW);
         ClientIdentity root = new ClientIdentity("root", "::1", true);
-        MessageVpn admin = new ClientVpn(broker.vpn, broker.life, new ClientAccess("default", root)).connected();
+        MessageVpn admin = broker.connect(root);
 
         assertThat(publish(admin, "#P2P/QUE/q")).isInstanceOf(CommitOutcome.Stored.class);
         bind(admin, "q").close();

@@ -7,7 +7,6 @@ import static io.reprise.broker.engine.vpn.Acl.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.engine.access.ClientAccess;
 import io.reprise.broker.model.access.AclProfileAttributes;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.ClientUsernameAttributes;
@@ -50,7 +49,7 @@ class AccessTest {
 
     private MessageVpn as(String username, String address) {
         ClientIdentity client = new ClientIdentity(username, address, false);
-        return new ClientVpn(broker.vpn, broker.life, new ClientAccess("default", client)).connected();
+        return broker.connect(client);
     }
 
     private void create(ObjectName name, AttributeValues values) {
@@ -242,8 +241,7 @@ class AccessTest {
     void nobodyMayUseADisabledVpnAndNothingOnItIsLost() {
         broker.createQueue("q", TestVpn.queue(), "a");
         MessageVpn anyone = as(ClientIdentity.DEFAULT_USERNAME);
-        MessageVpn admin = new ClientVpn(
-                broker.vpn, broker.life, new ClientAccess("default", new ClientIdentity("root", "::1", true)));
+        MessageVpn admin = broker.connect(new ClientIdentity("root", "::1", true));
         publish(anyone, "a");
         Flow flow = bind(anyone, "q");
         LiveSubscription subscription = subscribe(admin, "a");

@@ -3,7 +3,6 @@ package io.reprise.broker.engine.vpn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.engine.access.ClientAccess;
 import io.reprise.broker.model.access.AclProfileAttributes;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.ClientUsernameAttributes;
@@ -28,7 +27,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 record Acl(TestVpn broker) {
     MessageVpn as(String username) {
         ClientIdentity client = new ClientIdentity(username, "10.1.2.3", false);
-        return new ClientVpn(broker.vpn.of(username), broker.life, new ClientAccess("default", client)).connected();
+        return broker.connect(client);
     }
 
     static AttributeValues rules(DefaultAction publish, DefaultAction subscribe) {

@@ -6,6 +6,7 @@ import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -40,7 +41,8 @@ import org.junit.jupiter.api.Test;
 /** What each client of a VPN has done, and the flows of its endpoints, as administrators see them [spec 1.5, 5.1]. */
 class ClientsTest {
     private final TestVpn broker = TestVpn.start(settings -> settings.withPublishTimeout(SOON.multipliedBy(60)));
-    private final MessageVpn shop = broker.vpn.client("shop", "alice");
+    private final MessageVpn shop = broker.connect(new ClientIdentity("alice", ClientIdentity.IN_SERVER, true))
+            .named("shop");
 
     @AfterEach
     void close() {

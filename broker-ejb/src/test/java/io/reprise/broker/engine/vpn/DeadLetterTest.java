@@ -9,9 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.change.DeadMessageQueues;
-import io.reprise.broker.engine.commit.DeadMessage;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.redelivery.DeadMessage;
+import io.reprise.broker.engine.redelivery.RedeliverySteps;
 import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.Delivery;
@@ -365,7 +366,7 @@ class DeadLetterTest {
                 .map(msgId ->
                         new DeadMessage(Objects.requireNonNull(core.reader().slot(msgId)), 0))
                 .toList();
-        return core.retry(dispatch, messages).await();
+        return RedeliverySteps.retry(core, dispatch, messages).await();
     }
 
     @Test

@@ -37,7 +37,7 @@ class DirectBehindGuaranteedTest {
 
     @AfterEach
     void stop() {
-        vpn.holdingTrimming = false;
+
         vpn.close();
     }
 
@@ -56,7 +56,7 @@ class DirectBehindGuaranteedTest {
     }
 
     private boolean follow(Runnable then) {
-        return vpn.core().liveStore().follow(direct("direct"), then, () -> {});
+        return vpn.liveStore().follow(direct("direct"), then, () -> {});
     }
 
     @Test
@@ -85,7 +85,7 @@ class DirectBehindGuaranteedTest {
 
         vpn.vpn.live().publish(direct("direct"));
         vpn.awaitCommitter();
-        vpn.holdingTrimming = false;
+        vpn.releaseLogRoom();
         vpn.awaitCommitter();
 
         assertThat(waiting.await()).isInstanceOf(Stored.class);
@@ -109,7 +109,7 @@ class DirectBehindGuaranteedTest {
     private PendingOutcome withoutRoomInTheLog() {
         new LogOf(vpn).create(1);
         assertThat(vpn.publish(sized(900_000 - 1))).isInstanceOf(Stored.class);
-        vpn.holdingTrimming = true;
+        vpn.reserveLogRoom(900_000);
         PendingOutcome waiting = vpn.vpn.submit(WorkUnit.publishing(sized(200_000 - 1)));
         vpn.awaitCommitter();
         return waiting;

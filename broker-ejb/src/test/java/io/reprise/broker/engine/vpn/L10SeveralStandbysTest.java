@@ -3,6 +3,7 @@ package io.reprise.broker.engine.vpn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.CommitCounters;
+import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -25,7 +26,9 @@ class L10SeveralStandbysTest {
             new EngineThreads(Thread::new, duties, duties),
             EngineSettings.defaults("test"),
             InstantSource.system(),
-            () -> false);
+            new FeatureHost(name -> {
+                throw VpnLife.missing(name);
+            }));
     private final CountDownLatch ownersGo = new CountDownLatch(1);
     private final AtomicInteger looks = new AtomicInteger();
     private final AtomicInteger waiting = new AtomicInteger();

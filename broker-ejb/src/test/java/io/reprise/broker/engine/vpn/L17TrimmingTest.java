@@ -39,7 +39,7 @@ class L17TrimmingTest {
 
     @AfterEach
     void close() {
-        broker.holdingTrimming = false;
+
         broker.close();
     }
 
@@ -181,7 +181,7 @@ class L17TrimmingTest {
         DeliverySession session = broker.consume("q");
         publish(900_000).orThrow();
         Delivery delivery = next(session);
-        broker.holdingTrimming = true;
+        broker.reserveLogRoom(900_000);
 
         PendingOutcome waiting = submit(sized(100_001));
         broker.acknowledge(delivery);
@@ -191,7 +191,7 @@ class L17TrimmingTest {
         waiting.whenSettled(Runnable::run, outcome -> settled[0] = true);
         assertThat(settled[0]).isFalse();
         assertThat(broker.spooled("q")).isZero();
-        broker.holdingTrimming = false;
+        broker.releaseLogRoom();
         broker.awaitCommitter();
         assertThat(waiting.await()).isInstanceOf(Stored.class);
     }
@@ -201,14 +201,14 @@ class L17TrimmingTest {
         log().create(1);
         broker.createQueue("q", "t");
         publish(900_000).orThrow();
-        broker.holdingTrimming = true;
+        broker.reserveLogRoom(900_000);
         PendingOutcome first = submit(sized(200_000, "p", "1"));
         PendingOutcome second = submit(sized(1_000, "p", "2"));
         PendingOutcome other = submit(sized(1_000, "another", "1"));
 
         assertThat(other.await()).isInstanceOf(Stored.class);
         long otherId = lastId();
-        broker.holdingTrimming = false;
+        broker.releaseLogRoom();
         broker.awaitCommitter();
 
         assertThat(((Stored) first.await()).firstMsgId()).isEqualTo(otherId + 1);
@@ -223,15 +223,15 @@ class L17TrimmingTest {
         log().create(1);
         broker.createQueue("q", "t");
         publish(900_000).orThrow();
-        broker.holdingTrimming = true;
+        broker.reserveLogRoom(900_000);
 
         assertOverQuota(publish(200_000));
         assertOverQuota(broker.vpn.prepare(BRANCH, WorkUnit.publishing(sized(200_000))));
 
         assertThat(broker.spooled("q")).isEqualTo(1);
-        assertThat(log().ids()).hasSize(1);
+        assertThat(log().ids()).isEmpty();
         assertThat(broker.life.counters().overQuota()).isEqualTo(2);
-        broker.holdingTrimming = false;
+        broker.releaseLogRoom();
         publish(200_000).orThrow();
         assertThat(broker.vpn.preparedBranches()).isEmpty();
     }
@@ -305,7 +305,7 @@ class L17TrimmingTest {
     void l17_aStopRefusesWhatWaits() throws Exception {
         log().create(1);
         publish(900_000).orThrow();
-        broker.holdingTrimming = true;
+        broker.reserveLogRoom(900_000);
         Future<CommitOutcome> waiting = broker.inBackground(() -> publish(200_000));
         broker.awaitCommitter();
 

@@ -5,6 +5,7 @@ import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.routing.Publishing;
 import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -86,7 +87,7 @@ class L3CommitterTest {
         Delivery delivery = broker.publishAndReceive(broker.consume("q"), "q", "again");
         ScriptedStore.Gate gate = broker.holdCommitter();
         PendingOutcome before = broker.vpn.submit(WorkUnit.acknowledging(delivery));
-        PendingOutcome fault = broker.core().decide(branch, true, List.of());
+        PendingOutcome fault = broker.life.tenure().state(Publishing.class).decide(branch, true, List.of());
         PendingOutcome after = broker.vpn.submit(WorkUnit.publishing(message("q", "after")));
         gate.open();
 

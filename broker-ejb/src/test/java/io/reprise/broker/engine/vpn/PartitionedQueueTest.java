@@ -8,10 +8,11 @@ import static io.reprise.broker.engine.vpn.TestVpn.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.engine.commit.DeadMessage;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.log.Lanes;
+import io.reprise.broker.engine.redelivery.DeadMessage;
+import io.reprise.broker.engine.redelivery.RedeliverySteps;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -328,7 +329,7 @@ class PartitionedQueueTest {
                 .map(msgId ->
                         new DeadMessage(Objects.requireNonNull(core.reader().slot(msgId)), 0))
                 .toList();
-        core.retry(dead, messages).await().orThrow();
+        RedeliverySteps.retry(core, dead, messages).await().orThrow();
 
         assertThat(byPartition()).containsOnlyKeys(2);
         assertThat(nextText(session)).isEqualTo("m");

@@ -45,8 +45,8 @@ class PromotionRaceTest {
     void eachDirectMessageIsPromotedOrDiscardedAndEachGuaranteedOneIsStored() throws Exception {
         int direct = flood();
 
-        long promoted = vpn.core().liveStore().promotedMsgs();
-        long discarded = vpn.core().liveStore().promotionDiscards();
+        long promoted = vpn.liveStore().promotedMsgs();
+        long discarded = vpn.liveStore().promotionDiscards();
         assertThat(promoted + discarded).isEqualTo(direct);
         assertThat(discarded).as("the flood was one").isPositive();
         assertThat(vpn.spooled("q")).isEqualTo(promoted + 2 * MESSAGES / 10);
@@ -60,8 +60,8 @@ class PromotionRaceTest {
 
         int direct = flood();
 
-        assertThat(vpn.core().liveStore().promotionDiscards()).isZero();
-        assertThat(vpn.core().liveStore().promotedMsgs()).isEqualTo(direct);
+        assertThat(vpn.liveStore().promotionDiscards()).isZero();
+        assertThat(vpn.liveStore().promotedMsgs()).isEqualTo(direct);
         assertThat(vpn.spooled("q")).isEqualTo(direct + 2 * MESSAGES / 10);
         assertOrder();
     }
@@ -72,8 +72,7 @@ class PromotionRaceTest {
         vpn.createQueue("p", "p");
         for (int i = 1; i <= 20; i++) {
             vpn.publish("p", "guaranteed");
-            vpn.core()
-                    .liveStore()
+            vpn.liveStore()
                     .promote(
                             Message.to(TopicName.of("p"))
                                     .deliveryMode(DeliveryMode.DIRECT)
@@ -84,7 +83,7 @@ class PromotionRaceTest {
             Awaitility.await()
                     .atMost(TestVpn.SOON)
                     .pollInterval(Duration.ofMillis(1))
-                    .until(() -> vpn.core().liveStore().promotedMsgs() == promoted);
+                    .until(() -> vpn.liveStore().promotedMsgs() == promoted);
         }
     }
 
@@ -105,17 +104,14 @@ class PromotionRaceTest {
         int all = direct;
         Awaitility.await()
                 .atMost(TestVpn.SOON)
-                .until(() -> vpn.core().liveStore().promotedMsgs()
-                                + vpn.core().liveStore().promotionDiscards()
-                        == all);
+                .until(() -> vpn.liveStore().promotedMsgs() + vpn.liveStore().promotionDiscards() == all);
         return direct;
     }
 
     private int promote(int publisher) {
         byte[] body = new byte[1_000];
         for (int i = 0; i < MESSAGES; i++) {
-            vpn.core()
-                    .liveStore()
+            vpn.liveStore()
                     .promote(
                             Message.to(TopicName.of("flood/" + publisher))
                                     .deliveryMode(DeliveryMode.DIRECT)

@@ -4,9 +4,10 @@ import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.commit.DeadMessage;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.redelivery.DeadMessage;
+import io.reprise.broker.engine.redelivery.RedeliverySteps;
 import io.reprise.broker.engine.vpn.RedeliveryModel.Copy;
 import io.reprise.broker.engine.vpn.RedeliveryModel.Place;
 import io.reprise.broker.engine.vpn.RedeliveryModel.Queue;
@@ -301,8 +302,8 @@ final class RedeliveryRun extends RedeliveryWorld {
                 .filter(copy -> copy.place == Place.FREE && copy.dueOnDisk != 0)
                 .toList();
         List<Long> msgIds = waiting.stream().map(copy -> copy.msgId).toList();
-        CommitOutcome outcome =
-                underFate(() -> core.releaseDelayed(dispatch, msgIds).await());
+        CommitOutcome outcome = underFate(
+                () -> RedeliverySteps.releaseDelayed(core, dispatch, msgIds).await());
         if (fate.isDone()) {
             waiting.forEach(RedeliveryModel::waitsNoLonger);
         }
@@ -332,7 +333,8 @@ final class RedeliveryRun extends RedeliveryWorld {
                 .map(copy ->
                         new DeadMessage(Objects.requireNonNull(core.reader().slot(copy.msgId)), copy.ttlMillis))
                 .toList();
-        CommitOutcome outcome = underFate(() -> core.retry(dispatch, messages).await());
+        CommitOutcome outcome =
+                underFate(() -> RedeliverySteps.retry(core, dispatch, messages).await());
         if (outcome instanceof CommitOutcome.Stored stored) {
             assertThat(copies.stream().filter(copy -> model.retry(copy, now())).count())
                     .as("retried")

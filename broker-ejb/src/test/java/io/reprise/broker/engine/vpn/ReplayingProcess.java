@@ -2,6 +2,7 @@ package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.store.Database;
@@ -20,7 +21,9 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.store.LogEntry;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Routing;
 import java.io.BufferedReader;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -31,6 +34,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -137,24 +142,25 @@ final class ReplayingProcess implements AutoCloseable {
         EngineSettings settings = EngineSettings.defaults("child")
                 .withCheckpointInterval(Duration.ofMillis(20))
                 .withDutyInterval(Duration.ofMillis(20));
+        Map<String, VpnLife> vpns = new HashMap<>();
+        FeatureHost features = new FeatureHost(name -> Objects.requireNonNull(vpns.get(name)));
+        EngineBroker.startFeatures(features);
         VpnLife life = new VpnLife(
                 "default",
                 () -> stopping(database.openVpn("default", "child"), step, after),
                 new Tenure.EngineParts(
-                        new EngineThreads(Thread::new, threads, threads),
-                        settings,
-                        InstantSource.system(),
-                        () -> false),
+                        new EngineThreads(Thread::new, threads, threads), settings, InstantSource.system(), features),
                 new CommitCounters(),
                 new VpnEvents((nanos, operations, messages, bytes) -> {}, new Events(), "default", Runnable::run));
+        vpns.put("default", life);
         life.openNow();
         EngineAdministration administration = new EngineAdministration(
                 life,
                 name -> {
                     throw new BrokerException(ErrorCode.VPN_DOWN, name);
                 },
-                InstantSource.system());
-        EngineVpn vpn = new EngineVpn(life, administration, threads);
+                features);
+        MessageVpn vpn = features.instance(Routing.class).connect(Caller.management("default"));
         ReplayState state =
                 administration.replays().status(EndpointKind.QUEUE, QUEUE).state();
         FileOutputStream events = new FileOutputStream(args[3], true);

@@ -243,8 +243,8 @@ class SnapshotsOnDiskTest {
     void aDeletedSnapshotIsGoneOnce() {
         publish("x", true);
 
-        assertThat(vpn.core().liveStore().delete(IBM).await()).isEqualTo(new Stored(0, 1));
-        assertThat(vpn.core().liveStore().delete(IBM).await()).isEqualTo(new Stored(0, 0));
+        assertThat(vpn.liveStore().delete(IBM).await()).isEqualTo(new Stored(0, 1));
+        assertThat(vpn.liveStore().delete(IBM).await()).isEqualTo(new Stored(0, 0));
 
         assertThat(snapshots()).isEmpty();
         vpn = vpn.restarted();
@@ -274,7 +274,7 @@ class SnapshotsOnDiskTest {
         vpn.createQueue("q", IBM);
         publish("guaranteed", false);
 
-        vpn.core().liveStore().promote(direct("direct"), ClientTally.NOBODY);
+        vpn.liveStore().promote(direct("direct"), ClientTally.NOBODY);
         vpn.clock.advance(Duration.ofSeconds(1));
         vpn.awaitCommitter();
 
@@ -285,7 +285,7 @@ class SnapshotsOnDiskTest {
         vpn.acknowledge(delivery);
         publish("guaranteed", false);
         assertThat(slotsOn(IBM)).extracting(slot -> slot.subject().seq()).containsExactly(1L, 0L, 2L);
-        assertThat(vpn.core().liveStore().promotedMsgs()).isEqualTo(1);
+        assertThat(vpn.liveStore().promotedMsgs()).isEqualTo(1);
     }
 
     @Test
@@ -296,7 +296,7 @@ class SnapshotsOnDiskTest {
                 IBM);
         vpn.createQueue("open", IBM);
 
-        vpn.core().liveStore().promote(direct("direct"), ClientTally.NOBODY);
+        vpn.liveStore().promote(direct("direct"), ClientTally.NOBODY);
 
         assertThat(TestVpn.text(TestVpn.next(vpn.consume("open")))).isEqualTo("direct");
         assertThat(vpn.spooled("closed")).isZero();
@@ -307,7 +307,7 @@ class SnapshotsOnDiskTest {
         ReplayLogs.enable(vpn.administration);
         change(VpnAttributes.REJECT_UNMATCHED, true);
 
-        vpn.core().liveStore().promote(direct("direct"), ClientTally.NOBODY);
+        vpn.liveStore().promote(direct("direct"), ClientTally.NOBODY);
         vpn.awaitCommitter();
 
         assertThat(vpn.administration.replayLog().status().messages()).isEqualTo(1);
@@ -324,9 +324,9 @@ class SnapshotsOnDiskTest {
                 .build();
 
         for (int i = 0; i < 200; i++) {
-            vpn.core().liveStore().promote(direct, ClientTally.NOBODY);
+            vpn.liveStore().promote(direct, ClientTally.NOBODY);
         }
-        long discarded = vpn.core().liveStore().promotionDiscards();
+        long discarded = vpn.liveStore().promotionDiscards();
         gate.open();
         vpn.awaitCommitter();
 
@@ -373,8 +373,7 @@ class SnapshotsOnDiskTest {
     }
 
     private CommitOutcome store(Message direct, long afterMsgId) {
-        return vpn.core()
-                .liveStore()
+        return vpn.liveStore()
                 .ready(List.of(new DirectSnapshot(direct, SubjectPosition.NONE, afterMsgId, vpn.clock.millis())))
                 .store(any -> true)
                 .await();

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.store.MariaDbServer;
@@ -24,6 +25,7 @@ final class StandingBy implements AutoCloseable {
                 new EngineThreads(StandingBy::daemon, threads, threads),
                 EngineSettings.defaults("standing by"),
                 InstantSource.system());
+        EngineBroker.startFeatures(FeatureHost.of(() -> broker));
         Awaitility.await()
                 .ignoreExceptions()
                 .until(() -> broker.administration(Broker.DEFAULT_VPN).vpn().version() > 0);

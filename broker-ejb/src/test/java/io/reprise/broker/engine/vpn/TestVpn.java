@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.live.LiveStore;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
+import io.reprise.broker.engine.routing.Publishing;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
+import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -23,11 +27,15 @@ import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Routing;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,6 +61,7 @@ import org.jspecify.annotations.Nullable;
 final class TestVpn implements AutoCloseable {
     static final Duration SOON = Duration.ofSeconds(10);
     static final Duration NOW = Duration.ZERO;
+    private static final BranchId RESERVATION = new BranchId(99, new byte[] {9}, new byte[] {9});
     private static final Duration NEVER = Duration.ofDays(1);
 
     final SettableClock clock;
@@ -60,7 +69,7 @@ final class TestVpn implements AutoCloseable {
     final Events events = new Events();
     final HandDrivenDuties duties = new HandDrivenDuties();
     final VpnLife life;
-    final EngineVpn vpn;
+    final MessageVpn vpn;
     final EngineAdministration administration;
     private final EngineSettings settings;
     private volatile InMemoryVpnStore rows;
@@ -70,8 +79,8 @@ final class TestVpn implements AutoCloseable {
     private volatile @Nullable InMemoryVpnStore otherOwner;
     /** What a commit listener is to do; told of every entry. */
     volatile Runnable onCommit = () -> {};
-    /** Whether the replay log may not be trimmed for what is published. */
-    volatile boolean holdingTrimming;
+
+    final FeatureHost features = new FeatureHost(this::life);
 
     private TestVpn(InMemoryVpnStore rows, SettableClock clock, ScriptedStore.Script script, EngineSettings settings) {
         this.rows = rows;
@@ -92,14 +101,38 @@ final class TestVpn implements AutoCloseable {
                     taken[0] = true;
                     return new ScriptedStore(this.rows, script);
                 },
-                new Tenure.EngineParts(threads, settings, clock, () -> holdingTrimming),
+                new Tenure.EngineParts(threads, settings, clock, features),
                 new CommitCounters(),
                 new VpnEvents(
                         (nanos, operations, messages, bytes) -> onCommit.run(), events, "default", Runnable::run));
+        EngineBroker.startFeatures(features);
         life.openNow();
         knownEpoch = rows.epoch();
-        administration = new EngineAdministration(life, TestVpn::notServed, clock);
-        vpn = new EngineVpn(life, administration, duties);
+        administration = new EngineAdministration(life, TestVpn::notServed, features);
+        vpn = features.instance(Routing.class).connect(Caller.management("default"));
+    }
+
+    private VpnLife life(String name) {
+        return life;
+    }
+
+    LiveStore liveStore() {
+        return life.tenure().state(Publishing.class).liveStore(duties);
+    }
+
+    MessageVpn connect(ClientIdentity client) {
+        return features.instance(Routing.class).connect(Caller.client("default", client));
+    }
+
+    /** Reserves room in the replay log with a prepared branch, which trimming cannot free. */
+    void reserveLogRoom(int sizeBytes) {
+        Message filler =
+                Message.to(TopicName.of("r")).bytes(new byte[sizeBytes - 1]).build();
+        vpn.prepare(RESERVATION, WorkUnit.publishing(filler)).orThrow();
+    }
+
+    void releaseLogRoom() {
+        vpn.rollbackPrepared(RESERVATION).orThrow();
     }
 
     private static VpnView notServed(String vpn) {

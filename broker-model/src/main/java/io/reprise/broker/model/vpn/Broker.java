@@ -71,6 +71,21 @@ public interface Broker {
      */
     void deleteVpn(String name, long expectedVersion);
 
+    /** Returns the Routing singleton. Ask at each use: the reference of a stopped container is replaced by a plain object. */
+    default Routing routing() {
+        throw new UnsupportedOperationException("This broker has no Routing singleton");
+    }
+
+    /** Returns the Replay singleton. Ask at each use: the reference of a stopped container is replaced by a plain object. */
+    default Replay replay() {
+        throw new UnsupportedOperationException("This broker has no Replay singleton");
+    }
+
+    /** Returns the Redelivery singleton. Ask at each use: the reference of a stopped container is replaced by a plain object. */
+    default Redelivery redelivery() {
+        throw new UnsupportedOperationException("This broker has no Redelivery singleton");
+    }
+
     /** Export and import of what is configured, for administrators. */
     BrokerDefinitions definitions();
 

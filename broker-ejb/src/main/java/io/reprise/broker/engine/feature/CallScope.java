@@ -1,0 +1,68 @@
+package io.reprise.broker.engine.feature;
+
+import io.reprise.broker.engine.access.ClientAccess;
+import io.reprise.broker.engine.access.Revocable;
+import io.reprise.broker.engine.client.ClientTally;
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.endpoint.EndpointDirectory;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.vpn.Caller;
+import java.util.Collection;
+
+/** A caller with its VPN and access rules. Every check uses the current ownership epoch and the current rules. Thread-safe. */
+public record CallScope(FeatureHost host, Caller caller, LocalVpn vpn, ClientAccess access) {
+    public VpnEpoch epoch() {
+        return vpn.tenure();
+    }
+
+    public VpnCore core() {
+        return epoch().core();
+    }
+
+    public EndpointDirectory directory() {
+        return core().directory();
+    }
+
+    /** Returns the caller's username, which is empty for management calls. */
+    public String username() {
+        return access.client().username();
+    }
+
+    /** Returns the statistics of one of the caller's connections. */
+    public ClientTally statistics(String clientName) {
+        return vpn.clients().client(clientName, username());
+    }
+
+    /** Returns an endpoint on which the caller has the permission; throws {@code NOT_FOUND} or {@code ACCESS_DENIED}. */
+    public EndpointConfig require(EndpointKind kind, String name, Permission wanted) {
+        VpnCore core = core();
+        EndpointConfig endpoint = core.endpoint(kind, name);
+        access.requirePermission(core.directory(), endpoint, wanted);
+        if (endpoint.isTemporary()) {
+            requireSubscribe(endpoint.subscriptions());
+        }
+        return endpoint;
+    }
+
+    public void requireSubscribe(Collection<TopicFilter> filters) {
+        filters.stream()
+                .filter(filter -> !filter.isException())
+                .forEach(filter -> access.requireSubscribe(directory(), filter));
+    }
+
+    /** Revokes a flow or subscription as soon as the check fails, and throws if it fails already. */
+    public void watch(Revocable held, Runnable check) {
+        try {
+            if (caller.client() != null) {
+                epoch().access().watch(held, check);
+                check.run();
+            }
+        } catch (RuntimeException lost) {
+            held.revoke(String.valueOf(lost.getMessage()));
+            throw lost;
+        }
+    }
+}

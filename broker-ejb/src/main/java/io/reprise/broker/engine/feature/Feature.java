@@ -1,0 +1,55 @@
+package io.reprise.broker.engine.feature;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The lifecycle that the three singletons share. Between {@link #start} and {@link #stop}, a feature runs its background work for every
+ * VPN that this server owns.
+ *
+ * @param <T> the business interface, which the subclass implements
+ */
+public abstract class Feature<T> {
+    private final Class<T> type;
+    private final Map<VpnEpoch, List<Runnable>> stopActions = new ConcurrentHashMap<>();
+    private volatile @Nullable FeatureHost host;
+
+    protected Feature(Class<T> type) {
+        this.type = type;
+    }
+
+    /** Starts the feature without a container. */
+    public void start(FeatureHost engine) {
+        start(engine, type.cast(this));
+    }
+
+    /** @param reference the proxy through which other modules call the feature */
+    protected void start(FeatureHost engine, T reference) {
+        host = engine;
+        engine.add(type, this, reference);
+    }
+
+    /** Stops the background work. Calls still succeed, because message-driven beans outlive the singletons [WILDFLY.md 16]. */
+    public void stop() {
+        host().retire(type, this);
+    }
+
+    /** Starts the background work for one VPN, without blocking, and returns the actions that stop it. */
+    protected abstract List<Runnable> startWork(VpnEpoch epoch);
+
+    protected FeatureHost host() {
+        return Objects.requireNonNull(host, "The singleton has not started");
+    }
+
+    void enter(VpnEpoch epoch) {
+        stopActions.put(epoch, startWork(epoch));
+    }
+
+    void leave(VpnEpoch epoch) {
+        Optional.ofNullable(stopActions.remove(epoch)).ifPresent(actions -> actions.forEach(Runnable::run));
+    }
+}

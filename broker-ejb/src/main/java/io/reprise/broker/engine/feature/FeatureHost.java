@@ -1,0 +1,83 @@
+package io.reprise.broker.engine.feature;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.vpn.BrokerLocator;
+import io.reprise.broker.model.vpn.Caller;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/** Connects the running singletons with the VPNs that this server owns; either may start first. Thread-safe. */
+public final class FeatureHost {
+    private final Function<String, LocalVpn> vpns;
+    private final Map<Class<?>, Object> references = new ConcurrentHashMap<>();
+    private final Map<Class<?>, Object> instances = new ConcurrentHashMap<>();
+    private final List<Feature<?>> running = new ArrayList<>();
+    private final List<VpnEpoch> epochs = new ArrayList<>();
+
+    /** @param vpns finds a VPN by name, or throws */
+    public FeatureHost(Function<String, LocalVpn> vpns) {
+        this.vpns = vpns;
+    }
+
+    /** Returns the host of the engine that the start-up singleton created. */
+    public static FeatureHost of(BrokerLocator lifecycle) {
+        return lifecycle.broker().shared(FeatureHost.class, () -> {
+            throw new IllegalStateException("The broker has no engine");
+        });
+    }
+
+    /** Resolves the caller's VPN and access rules. */
+    public CallScope scope(Caller caller) {
+        return scope(caller, vpns.apply(caller.vpnName()));
+    }
+
+    public CallScope scope(Caller caller, LocalVpn vpn) {
+        return new CallScope(this, caller, vpn, vpn.accesses().of(caller.client()));
+    }
+
+    /** Returns a singleton as other modules call it: through the container, while there is one. */
+    public <T> T reference(Class<T> type) {
+        return find(references, type);
+    }
+
+    /** Returns a singleton as a plain object, for calls within the engine. */
+    public <T> T instance(Class<T> type) {
+        return find(instances, type);
+    }
+
+    private static <T> T find(Map<Class<?>, Object> singletons, Class<T> type) {
+        Object found = singletons.get(type);
+        if (found == null) {
+            throw new BrokerException(
+                    ErrorCode.VPN_STARTING, "The " + type.getSimpleName() + " singleton has not started");
+        }
+        return type.cast(found);
+    }
+
+    synchronized <T> void add(Class<T> type, Feature<T> feature, T reference) {
+        running.add(feature);
+        epochs.forEach(feature::enter);
+        instances.put(type, feature);
+        references.put(type, reference);
+    }
+
+    synchronized <T> void retire(Class<T> type, Feature<T> feature) {
+        references.put(type, feature);
+        running.remove(feature);
+        epochs.forEach(feature::leave);
+    }
+
+    public synchronized void epochStarted(VpnEpoch epoch) {
+        epochs.add(epoch);
+        running.forEach(feature -> feature.enter(epoch));
+    }
+
+    public synchronized void epochEnded(VpnEpoch epoch) {
+        epochs.remove(epoch);
+        running.forEach(feature -> feature.leave(epoch));
+    }
+}

@@ -1,0 +1,23 @@
+package io.reprise.broker.engine.feature;
+
+import io.reprise.broker.engine.access.ClientAccesses;
+import io.reprise.broker.engine.client.Clients;
+import io.reprise.broker.engine.commit.CommitCounters;
+import org.jspecify.annotations.Nullable;
+
+/** A VPN on this server, across its ownership epochs. Thread-safe. */
+public interface LocalVpn {
+    String vpn();
+
+    /** Returns the current ownership epoch, or throws the reason why the VPN is not served here. */
+    VpnEpoch tenure();
+
+    @Nullable
+    VpnEpoch tenureOrNull();
+
+    Clients clients();
+
+    ClientAccesses accesses();
+
+    CommitCounters counters();
+}

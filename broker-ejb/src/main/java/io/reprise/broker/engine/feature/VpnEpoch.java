@@ -1,0 +1,27 @@
+package io.reprise.broker.engine.feature;
+
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.duty.Duty;
+import io.reprise.broker.engine.live.LiveSide;
+import java.util.concurrent.Executor;
+
+/** One ownership epoch of a VPN. Thread-safe. */
+public interface VpnEpoch {
+    VpnCore core();
+
+    LiveSide live();
+
+    AccessWatch access();
+
+    /** Returns the VPN's half of every replication group message id. */
+    long originBits();
+
+    /** Returns a feature's state that recovery created before the committer started. */
+    <T> T state(Class<T> type);
+
+    /** Returns the executor for work that may block on the database. */
+    Executor background();
+
+    /** Runs a task periodically, until the epoch ends or the returned action is run. */
+    Runnable schedule(String name, Duty task);
+}

@@ -1,0 +1,66 @@
+package io.reprise.broker.engine.redelivery;
+
+import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.EngineFlow;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.feature.CallScope;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.endpoint.AccessType;
+import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.replay.ReplayRange;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.vpn.Replay;
+import java.util.Optional;
+
+/** A caller's flow. Its requests are refused as soon as the caller may no longer consume. Thread-safe. */
+final class ClientFlow extends EngineFlow {
+    private final CallScope scope;
+    private final BindRequest request;
+
+    ClientFlow(CallScope scope, EndpointDispatch dispatch, BindRequest request) {
+        super(dispatch, request, scope.statistics(request.clientName()));
+        this.scope = scope;
+        this.request = request;
+    }
+
+    /** Returns the endpoint if the caller may consume from it. */
+    static EndpointConfig authorize(CallScope scope, BindRequest request) {
+        EndpointConfig endpoint = scope.require(request.kind(), request.endpointName(), Permission.CONSUME);
+        scope.requireSubscribe(request.topics());
+        return endpoint;
+    }
+
+    @Override
+    public DeliverySession openSession() {
+        if (endReason().isEmpty()) {
+            authorize(scope, request);
+        }
+        return super.openSession();
+    }
+
+    @Override
+    public Optional<ReplayRange> startReplay(String replayId, ReplayRequest wanted) {
+        EndpointConfig endpoint = authorize(scope, request);
+        Replay replay = scope.host().reference(Replay.class);
+        if (endpoint.settings().accessType() != AccessType.EXCLUSIVE) {
+            throw BrokerException.refused(
+                    ErrorCode.REPLAY_NOT_EXCLUSIVE,
+                    "replay of " + endpoint.label() + " asked for by '" + request.clientName() + "'",
+                    "accessType=" + endpoint.settings().accessType().sempName(),
+                    "accessType=exclusive");
+        }
+        if (isActive()) {
+            return replay.startOnce(scope.caller(), endpoint.kind(), endpoint.name(), replayId, wanted);
+        }
+        if (replay.wasStarted(scope.caller(), endpoint.kind(), endpoint.name(), replayId)) {
+            return Optional.empty();
+        }
+        throw new BrokerException(
+                ErrorCode.REPLAY_NOT_ACTIVE_FLOW,
+                "replay of " + endpoint.label() + " asked for by '" + request.clientName()
+                        + "', which stands by: another flow gets its messages");
+    }
+}

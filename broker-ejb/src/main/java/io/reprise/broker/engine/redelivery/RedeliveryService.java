@@ -1,0 +1,69 @@
+package io.reprise.broker.engine.redelivery;
+
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.feature.CallScope;
+import io.reprise.broker.engine.feature.Feature;
+import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.engine.selector.Selector;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Browse;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.Redelivery;
+import java.util.List;
+
+/** The business methods and background work of {@link RedeliveryBean}, which also run without a container. */
+public class RedeliveryService extends Feature<Redelivery> implements Redelivery {
+    public RedeliveryService() {
+        super(Redelivery.class);
+    }
+
+    @Override
+    protected List<Runnable> startWork(VpnEpoch epoch) {
+        VpnCore core = epoch.core();
+        OverflowEvictor evictor = new OverflowEvictor(
+                core, epoch.background(), "overflow of VPN '" + core.store().vpn() + "'");
+        core.dispatch().onOverflow(evictor::wake);
+        return List.of(
+                epoch.schedule("expiry", new ExpirySweeper(core, core.clock())),
+                epoch.schedule("overflow", evictor),
+                epoch.schedule("held dead messages", core.dispatch()::releaseHeld),
+                epoch.schedule("delayed messages", core.dispatch()::offerDue),
+                () -> core.dispatch().onOverflow(endpointId -> {}));
+    }
+
+    @Override
+    public Flow bind(Caller caller, BindRequest request) {
+        CallScope scope = host().scope(caller);
+        EndpointDispatch dispatch = scope.core().dispatchOf(ClientFlow.authorize(scope, request));
+        ClientFlow flow = new ClientFlow(scope, dispatch, request);
+        dispatch.bind(flow);
+        scope.watch(flow, () -> ClientFlow.authorize(scope, request));
+        return flow;
+    }
+
+    @Override
+    public Browse browse(Caller caller, EndpointKind kind, String endpointName, String selector) {
+        CallScope scope = host().scope(caller);
+        long endpointId =
+                scope.require(kind, endpointName, Permission.READ_ONLY).id();
+        Selector wanted = selector.isBlank() ? null : Selector.compile(selector);
+        Browse browse = new EngineBrowse(scope.core(), scope.epoch().originBits(), endpointId, wanted);
+        return () -> {
+            if (scope.directory().byName(kind, endpointName) == null) {
+                return null;
+            }
+            scope.require(kind, endpointName, Permission.READ_ONLY);
+            return browse.next();
+        };
+    }
+
+    @Override
+    public EndpointMessages messages(Caller caller, EndpointKind kind, String endpointName) {
+        return new EngineMessages(host().scope(caller), kind, endpointName);
+    }
+}

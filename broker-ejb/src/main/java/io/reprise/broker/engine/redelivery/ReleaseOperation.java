@@ -1,0 +1,84 @@
+package io.reprise.broker.engine.redelivery;
+
+import io.reprise.broker.engine.commit.Draft;
+import io.reprise.broker.engine.commit.Operation;
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.Effect.Counted;
+import io.reprise.broker.engine.log.Effect.Presented;
+import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.endpoint.RedeliveryPolicy;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.CommitOutcome.Stored;
+
+/**
+ * A delivery ends without an acknowledgement: its attempt failed and counts, or the application never saw it and its mark is
+ * taken back. Then the message is offered again, or it has died.
+ */
+final class ReleaseOperation extends Operation {
+    private final DeadLetters deadLetters;
+    private final EngineDelivery delivery;
+    private final boolean counts;
+
+    ReleaseOperation(EngineDelivery delivery, boolean counts, VpnCore core) {
+        super(core.timeoutMillis());
+        this.deadLetters = new DeadLetters(core);
+        this.delivery = delivery;
+        this.counts = counts;
+    }
+
+    @Override
+    protected void settled(CommitOutcome how) {
+        if (how instanceof CommitOutcome.Rejected) {
+            delivery.releasingFailed(counts);
+        }
+    }
+
+    /** An attempt failed, or was none after all. The one that used up what is allowed is the message's last [spec 4.3]. */
+    @Override
+    protected boolean decide(Draft draft) {
+
+        AckRef ref = delivery.ref();
+        // Of a message that came back after a replay, and is with somebody, the attempt that counts is that one.
+        boolean current = !delivery.isOvertaken();
+        int died = 0;
+        if (current && draft.isThere(ref)) {
+            if (!counts) {
+                draft.effect(new Presented(ref.endpointId(), ref.generation(), ref.msgId(), 0));
+            } else if (hasDied(draft)) {
+                died = 1;
+            } else {
+                count(draft);
+            }
+        } else if (current && draft.isKept(ref)) {
+            // From before a replay: it is nowhere now, but what it has been through counts if it comes back.
+            draft.effect(
+                    counts
+                            ? new Counted(ref.endpointId(), ref.generation(), ref.msgId(), delivery.deliveryCount())
+                            : new Presented(ref.endpointId(), ref.generation(), ref.msgId(), 0));
+        }
+        draft.include(this, new Stored(0, died));
+        return true;
+    }
+
+    private boolean hasDied(Draft draft) {
+        int deliveries = delivery.deliveryCount();
+        DeathReason reason = delivery.isRejected() ? DeathReason.REJECTED : DeathReason.REDELIVERY;
+        return (delivery.isRejected() || delivery.policy().isExhausted(deliveries))
+                && deadLetters.die(delivery.ref(), delivery.slot(), reason, deliveries, draft);
+    }
+
+    private void count(Draft draft) {
+        AckRef ref = delivery.ref();
+        RedeliveryPolicy policy = delivery.policy();
+        int failures = delivery.deliveryCount();
+        long delayMillis = policy.isExhausted(failures) ? 0 : policy.delayMillis(failures);
+        draft.effect(new Counted(
+                ref.endpointId(),
+                ref.generation(),
+                ref.msgId(),
+                failures,
+                delayMillis == 0 ? 0 : draft.nowMillis() + delayMillis));
+    }
+}

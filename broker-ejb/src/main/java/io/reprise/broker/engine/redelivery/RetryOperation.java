@@ -1,0 +1,75 @@
+package io.reprise.broker.engine.redelivery;
+
+import io.reprise.broker.engine.commit.Draft;
+import io.reprise.broker.engine.commit.Operation;
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.model.management.RetryObstacle;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.CommitOutcome.Stored;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * An administrator's wish to send dead messages back to where they died, at most 1,000 an operation. They were seized before;
+ * those that can't go stay where they are and are free again.
+ */
+final class RetryOperation extends Operation {
+    private final DeadLetters deadLetters;
+    private final EndpointDispatch seizedFrom;
+    private final List<DeadMessage> messages;
+    /** Those that could not go; written by the committer, before the operation is settled. */
+    private final Map<Long, Obstruction> left = new LinkedHashMap<>();
+
+    RetryOperation(EndpointDispatch seizedFrom, List<DeadMessage> messages, VpnCore core) {
+        super(core.timeoutMillis());
+        this.deadLetters = new DeadLetters(core);
+        this.seizedFrom = seizedFrom;
+        this.messages = messages;
+    }
+
+    /** Returns why messages stayed; valid once the operation is stored. */
+    Collection<Obstruction> obstructions() {
+        return left.values();
+    }
+
+    @Override
+    public int entryBytes() {
+        return 64 + Draft.moveBytes(messages.stream().map(DeadMessage::slot).toList());
+    }
+
+    @Override
+    protected void settled(CommitOutcome how) {
+        if (how instanceof CommitOutcome.Rejected) {
+            seizedFrom
+                    .seizures()
+                    .restore(messages.stream().map(each -> each.slot().msgId()).toList());
+        } else if (how instanceof CommitOutcome.Stored) {
+            seizedFrom.seizures().restore(List.copyOf(left.keySet()));
+        }
+    }
+
+    /** Dead messages go home. */
+    @Override
+    protected boolean decide(Draft draft) {
+        int moved = 0;
+        for (DeadMessage message : messages) {
+            MessageSlot slot = message.slot();
+            AckRef ref = seizedFrom.ref(slot.msgId(), slot.sizeBytes());
+            Obstruction obstruction = seizedFrom.seizures().isSeized(slot.msgId()) && draft.isThere(ref)
+                    ? deadLetters.retry(ref, message, draft)
+                    : new Obstruction(RetryObstacle.NOT_FREE, "it is gone meanwhile");
+            if (obstruction == null) {
+                moved++;
+            } else {
+                left.put(slot.msgId(), obstruction);
+            }
+        }
+        draft.include(this, new Stored(0, moved));
+        return true;
+    }
+}

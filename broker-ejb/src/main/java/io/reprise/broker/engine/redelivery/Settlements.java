@@ -1,0 +1,83 @@
+package io.reprise.broker.engine.redelivery;
+
+import io.reprise.broker.engine.commit.Draft;
+import io.reprise.broker.engine.commit.DraftHorizons;
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.Announcement;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.deliver.SettlementSink;
+import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.Effect.Counted;
+import io.reprise.broker.engine.log.Effect.Presented;
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.publish.PendingOutcome;
+import java.util.List;
+
+/**
+ * Takes what deliveries must have in the log, and puts it to the committer. Any thread; its parts are thread-safe, and the state is
+ * only read by what the committer runs.
+ */
+public final class Settlements implements SettlementSink {
+    private final VpnCore core;
+
+    public Settlements(VpnCore core) {
+        this.core = core;
+    }
+
+    @Override
+    public PendingOutcome release(EngineDelivery delivery) {
+        return core.offer(new ReleaseOperation(delivery, true, core));
+    }
+
+    @Override
+    public void takeBack(EngineDelivery delivery) {
+        core.offer(new ReleaseOperation(delivery, false, core));
+    }
+
+    @Override
+    public void presented(EngineDelivery delivery) {
+        core.intake().presented(delivery);
+    }
+
+    @Override
+    public PendingOutcome announce(Announcement announced) {
+        return core.write(draft -> {
+            AckRef ref = announced.ref();
+            if (announced.attempt() > 0 && draft.isThere(ref)) {
+                draft.effect(new Presented(ref.endpointId(), ref.generation(), ref.msgId(), announced.attempt()));
+            }
+            draft.reserveHorizon(ref.endpointId(), announced.priority(), ref.msgId() + DraftHorizons.AHEAD_IDS);
+        });
+    }
+
+    @Override
+    public PendingOutcome die(EndpointDispatch seizedFrom, List<MessageSlot> messages, DeathReason reason) {
+        return core.offer(new DeathOperation(seizedFrom, messages, reason, core));
+    }
+
+    @Override
+    public void limitWasLowered(String endpoint, long msgId, int deliveries, int limit) {
+        core.listener().limitWasLowered(endpoint, msgId, deliveries, limit);
+    }
+
+    @Override
+    public void delivered(long millis) {
+        core.listener().delivered(millis);
+    }
+
+    /** Counts what was presented when an earlier core of this VPN ended, and not settled [LOG.md L24]. */
+    public static PendingOutcome countUnsettled(VpnCore core) {
+        return core.write(draft -> draft.state().endpoints().forEach(endpoint -> countUnsettled(endpoint, draft)));
+    }
+
+    private static void countUnsettled(EndpointState endpoint, Draft draft) {
+        endpoint.forEachPresented((generation, msgId, attempt) -> {
+            if (draft.isKept(new AckRef(endpoint.id(), generation, msgId, 0))) {
+                draft.effect(new Counted(endpoint.id(), generation, msgId, attempt));
+            }
+        });
+    }
+}

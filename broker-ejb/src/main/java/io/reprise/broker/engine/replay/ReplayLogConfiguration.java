@@ -1,0 +1,70 @@
+package io.reprise.broker.engine.replay;
+
+import io.reprise.broker.engine.change.ConfigurationDraft;
+import io.reprise.broker.engine.change.ReplayLogSteps;
+import io.reprise.broker.engine.endpoint.ReplayLogConfig;
+import io.reprise.broker.engine.feature.CallScope;
+import io.reprise.broker.model.management.ReplayLogAdministration;
+import io.reprise.broker.model.management.ReplayLogSettings;
+import io.reprise.broker.model.management.ReplayLogView;
+import io.reprise.broker.model.replay.ReplayLog;
+import io.reprise.broker.model.topic.TopicFilter;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Configures a VPN's replay log. Each change and its log entry are one transaction [LOG.md L6]. Thread-safe. */
+final class ReplayLogConfiguration implements ReplayLogAdministration {
+    private final CallScope scope;
+
+    ReplayLogConfiguration(CallScope scope) {
+        this.scope = scope;
+    }
+
+    @Override
+    public Optional<ReplayLogView> replayLogView() {
+        return Optional.ofNullable(scope.directory().replayLog()).map(ReplayLogConfig::view);
+    }
+
+    @Override
+    public ReplayLog replayLog() {
+        return new EngineReplayLog(scope);
+    }
+
+    private void commit(Consumer<ReplayLogSteps> step) {
+        ConfigurationDraft.commit(scope.core(), draft -> step.accept(new ReplayLogSteps(draft)));
+    }
+
+    private ReplayLogView committed(Function<ReplayLogSteps, ReplayLogConfig> step) {
+        return ConfigurationDraft.committed(scope.core(), draft -> step.apply(new ReplayLogSteps(draft)))
+                .view();
+    }
+
+    @Override
+    public ReplayLogView createReplayLog(String name, ReplayLogSettings settings) {
+        ReplayLogSteps.requireValid(name, settings);
+        return committed(steps -> steps.create(name, settings));
+    }
+
+    @Override
+    public ReplayLogView changeReplayLog(String name, ReplayLogSettings settings, long expectedVersion) {
+        ReplayLogSteps.requireValid(name, settings);
+        return committed(steps -> steps.change(name, settings, expectedVersion));
+    }
+
+    @Override
+    public void deleteReplayLog(String name, long expectedVersion) {
+        commit(steps -> steps.delete(name, expectedVersion));
+    }
+
+    /** What is in the log stays: a filter is about what is published from now on [spec 2.1]. */
+    @Override
+    public void addReplayLogFilter(String name, TopicFilter filter) {
+        commit(steps -> steps.addFilter(name, filter));
+    }
+
+    @Override
+    public void removeReplayLogFilter(String name, TopicFilter filter) {
+        commit(steps -> steps.removeFilter(name, filter));
+    }
+}

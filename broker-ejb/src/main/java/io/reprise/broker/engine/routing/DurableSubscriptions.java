@@ -1,0 +1,161 @@
+package io.reprise.broker.engine.routing;
+
+import io.reprise.broker.model.delivery.DurableSubscription;
+import io.reprise.broker.model.delivery.DurableSubscription.Sharing;
+import io.reprise.broker.model.endpoint.AccessType;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.error.Idempotent;
+import io.reprise.broker.model.management.EndpointAdministration;
+import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.selector.SelectorParser;
+import io.reprise.broker.model.topic.TopicFilter;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The topic endpoints behind durable subscriptions: made when first subscribed to, made anew when subscribed to for another topic or
+ * with another selector,
+ * deleted by unsubscribing [JMS 3.1 §8.3.3]. An administrator's endpoint of the right name serves as well. Thread-safe.
+ */
+final class DurableSubscriptions {
+    private static final Logger LOG = System.getLogger(DurableSubscriptions.class.getName());
+
+    private final EndpointAdministration endpoints;
+
+    DurableSubscriptions(EndpointAdministration endpoints) {
+        this.endpoints = endpoints;
+    }
+
+    /** Creates the subscription, or recreates it if its topic or selector differs. Fails if that would affect another consumer. */
+    void provide(DurableSubscription request) {
+        EndpointView view = findOrCreate(request);
+        if (request.sharing() != Sharing.ANY) {
+            requireForm(view, request.sharing() == Sharing.SHARED);
+        }
+        adapt(view, request);
+    }
+
+    private EndpointView findOrCreate(DurableSubscription request) {
+        Optional<EndpointView> view = find(request.endpointName());
+        while (view.isEmpty()) {
+            Idempotent.create(() -> create(request));
+            view = find(request.endpointName());
+        }
+        return view.get();
+    }
+
+    /** Deletes a subscription that nobody consumes from. */
+    void unsubscribe(String endpointName) {
+        if (find(endpointName).isEmpty()) {
+            throw BrokerException.refused(
+                    ErrorCode.NOT_FOUND, "subscription '" + endpointName + "'", "does not exist", "one that exists");
+        }
+        requireUnused(endpointName);
+        endpoints.deleteEndpoint(EndpointKind.TOPIC_ENDPOINT, endpointName);
+    }
+
+    private Optional<EndpointView> find(String endpointName) {
+        return endpoints.endpoint(EndpointKind.TOPIC_ENDPOINT, endpointName);
+    }
+
+    private static void requireForm(EndpointView view, boolean shared) {
+        boolean isShared = view.settings().accessType() == AccessType.NON_EXCLUSIVE;
+        if (isShared != shared) {
+            throw BrokerException.refused(
+                    ErrorCode.NOT_ALLOWED,
+                    "subscription '" + view.name() + "'",
+                    "asked for " + form(shared),
+                    form(isShared) + ", as it is");
+        }
+    }
+
+    private void adapt(EndpointView view, DurableSubscription request) {
+        if (view.subscriptions().isEmpty()) {
+            Idempotent.create(
+                    () -> endpoints.addSubscription(EndpointKind.TOPIC_ENDPOINT, view.name(), request.topic()));
+            adapt(findOrCreate(request), request);
+        } else if (!view.subscriptions().equals(List.of(request.topic()))) {
+            recreate(view, request);
+        } else if (!view.settings().selector().equals(request.selector())) {
+            requireUnused(view.name());
+            select(view, request.selector());
+            logRecreated(view, "selector");
+        }
+    }
+
+    /** Every check comes before the deletion, so that a refused request keeps the messages. */
+    private void recreate(EndpointView view, DurableSubscription request) {
+        requireUnused(view.name());
+        endpoints.requireSubscribe(request.topic());
+        if (!request.selector().isBlank()) {
+            SelectorParser.parse(request.selector());
+        }
+        refuseLossByModeChange(view, request.topic());
+        endpoints.deleteEndpoint(EndpointKind.TOPIC_ENDPOINT, view.name());
+        create(request);
+        logRecreated(view, "topic");
+    }
+
+    /** Changing {@code reprise.mode} adds or removes Artemis's topic prefix although the application has not changed. */
+    private void refuseLossByModeChange(EndpointView view, TopicFilter topic) {
+        if (withoutPrefix(view.subscriptions().get(0)).equals(withoutPrefix(topic))
+                && endpoints
+                                .endpointStatistics(EndpointKind.TOPIC_ENDPOINT, view.name())
+                                .spooledMsgCount()
+                        > 0) {
+            throw new BrokerException(
+                    ErrorCode.NOT_ALLOWED,
+                    "Subscription '" + view.name() + "' still has messages of topic " + view.subscriptions()
+                            + ". Consume them in the previous reprise.mode, or delete them");
+        }
+    }
+
+    private static String withoutPrefix(TopicFilter topic) {
+        return topic.pattern().replaceFirst("^jms\\.topic\\.", "");
+    }
+
+    private static void logRecreated(EndpointView view, String changed) {
+        LOG.log(
+                Level.WARNING,
+                "The {0} of durable subscription ''{1}'' changed; it was recreated without its messages",
+                changed,
+                view.name());
+    }
+
+    /** As if it were made anew: what it has kept goes, once the selector is known to be one. */
+    private void select(EndpointView view, String selector) {
+        EndpointSettings selective = view.settings().with(EndpointAttributes.SELECTOR, selector);
+        endpoints.changeEndpoint(EndpointKind.TOPIC_ENDPOINT, view.name(), selective, view.version());
+        endpoints.purge(EndpointKind.TOPIC_ENDPOINT, view.name());
+    }
+
+    private void create(DurableSubscription request) {
+        EndpointSettings defaults = request.standard()
+                ? EndpointSettings.standard(EndpointKind.TOPIC_ENDPOINT)
+                : EndpointSettings.clientCreated(EndpointKind.TOPIC_ENDPOINT);
+        EndpointSettings settings = (request.sharing() == Sharing.SHARED ? defaults.shared() : defaults)
+                .with(EndpointAttributes.SELECTOR, request.selector());
+        endpoints.createEndpoint(
+                EndpointKind.TOPIC_ENDPOINT, request.endpointName(), settings, List.of(request.topic()));
+    }
+
+    private void requireUnused(String endpointName) {
+        int consumers = endpoints
+                .endpointStatistics(EndpointKind.TOPIC_ENDPOINT, endpointName)
+                .bindCount();
+        if (consumers > 0) {
+            throw BrokerException.refused(
+                    ErrorCode.NOT_ALLOWED, "subscription '" + endpointName + "'", consumers + " consumers", "none");
+        }
+    }
+
+    private static String form(boolean shared) {
+        return shared ? "shared" : "unshared";
+    }
+}

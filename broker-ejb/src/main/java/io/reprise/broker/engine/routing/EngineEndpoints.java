@@ -1,0 +1,188 @@
+package io.reprise.broker.engine.routing;
+
+import io.reprise.broker.engine.change.ConfigurationDraft;
+import io.reprise.broker.engine.change.EndpointSteps;
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.DispatchCounters;
+import io.reprise.broker.engine.deliver.DispatchFigures;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.feature.CallScope;
+import io.reprise.broker.engine.state.EndpointFigures;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointName;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.EndpointStatistics;
+import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.vpn.Redelivery;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * A VPN's durable endpoints under a caller's access rules. A client owns what it creates. Each change and its log entry are one
+ * transaction [LOG.md L6]. Thread-safe.
+ */
+public class EngineEndpoints implements VpnEndpoints {
+    protected final CallScope scope;
+
+    protected EngineEndpoints(CallScope scope) {
+        this.scope = scope;
+    }
+
+    @Override
+    public EndpointView createEndpoint(
+            EndpointKind kind, String name, EndpointSettings settings, List<TopicFilter> subscriptions) {
+        scope.access().requireConnect(scope.directory());
+        scope.requireSubscribe(subscriptions);
+        refuseTemporary(kind, name, "creating");
+        EndpointSettings owned =
+                scope.caller().client() == null ? settings : settings.with(EndpointAttributes.OWNER, scope.username());
+        EndpointSteps.requireValid(kind, name, owned);
+        return committed(steps -> steps.create(kind, name, owned, subscriptions));
+    }
+
+    @Override
+    public EndpointView changeEndpoint(
+            EndpointKind kind, String name, EndpointSettings settings, long expectedVersion) {
+        EndpointConfig current = requireDurable(kind, name, Permission.MODIFY_TOPIC, "changing");
+        if (!differsBySelectorAlone(current.settings(), settings)) {
+            scope.access().requireOwner(scope.directory(), current);
+        }
+        EndpointSteps.requireValid(kind, name, settings);
+        return committed(steps -> steps.change(kind, name, settings, expectedVersion));
+    }
+
+    /** By that and its topic a topic endpoint is another subscription. */
+    private static boolean differsBySelectorAlone(EndpointSettings there, EndpointSettings wanted) {
+        return there.kind() == EndpointKind.TOPIC_ENDPOINT
+                ? there.with(EndpointAttributes.SELECTOR, wanted.selector()).equals(wanted)
+                : there.equals(wanted);
+    }
+
+    @Override
+    public void deleteEndpoint(EndpointKind kind, String name, long expectedVersion) {
+        requireDurable(kind, name, Permission.DELETE, "deleting");
+        commit(steps -> steps.delete(kind, name, expectedVersion));
+    }
+
+    @Override
+    public void addSubscription(EndpointKind kind, String name, TopicFilter filter) {
+        requireDurable(kind, name, Permission.MODIFY_TOPIC, "subscribing");
+        requireSubscribe(filter);
+        commit(steps -> steps.subscribe(kind, name, filter));
+    }
+
+    @Override
+    public void removeSubscription(EndpointKind kind, String name, TopicFilter filter) {
+        EndpointConfig current = requireDurable(kind, name, Permission.MODIFY_TOPIC, "unsubscribing");
+        if (filter.isException()) {
+            // Removing an exception widens the other subscriptions.
+            scope.requireSubscribe(current.subscriptions());
+        }
+        commit(steps -> steps.unsubscribe(kind, name, filter));
+    }
+
+    @Override
+    public void requireSubscribe(TopicFilter filter) {
+        scope.requireSubscribe(List.of(filter));
+    }
+
+    @Override
+    public long purge(EndpointKind kind, String name) {
+        return scope.host()
+                .instance(Redelivery.class)
+                .messages(scope.caller(), kind, name)
+                .delete("");
+    }
+
+    @Override
+    public Optional<EndpointView> endpoint(EndpointKind kind, String name) {
+        scope.access().requireConnect(scope.directory());
+        return Optional.ofNullable(scope.directory().byName(kind, name)).map(EndpointConfig::view);
+    }
+
+    @Override
+    public List<EndpointView> endpoints(EndpointKind kind, String afterName, int limit) {
+        scope.access().requireAdministrator("listing endpoints");
+        return scope.directory().page(kind, afterName, limit).stream()
+                .map(EndpointConfig::view)
+                .toList();
+    }
+
+    @Override
+    public int endpointCount(EndpointKind kind) {
+        scope.access().requireAdministrator("listing endpoints");
+        return scope.directory().count(kind);
+    }
+
+    @Override
+    public EndpointStatistics endpointStatistics(EndpointKind kind, String name) {
+        VpnCore core = scope.core();
+        EndpointConfig endpoint = scope.require(kind, name, Permission.READ_ONLY);
+        EndpointDispatch dispatch = core.dispatchOf(endpoint);
+        return core.dispatch().betweenEntries(() -> statistics(dispatch));
+    }
+
+    private static EndpointStatistics statistics(EndpointDispatch dispatch) {
+        DispatchFigures figures = dispatch.figures();
+        DispatchCounters counters = figures.counters();
+        EndpointFigures durable = dispatch.durable();
+        return new EndpointStatistics(
+                durable.messages(),
+                durable.sizeBytes(),
+                figures.buffered(),
+                figures.inFlight(),
+                figures.inDoubt(),
+                durable.reservedMessages(),
+                figures.delayed(),
+                figures.held(),
+                figures.flows(),
+                figures.activeFlows(),
+                counters.accepted(),
+                counters.acknowledged(),
+                counters.redelivered(),
+                counters.expired(),
+                counters.undeliverable(),
+                counters.consumerRejected(),
+                counters.overflowed(),
+                counters.retried(),
+                counters.discarded(),
+                counters.rejected(),
+                durable.oldestMsgId(),
+                durable.newestMsgId());
+    }
+
+    private EndpointConfig requireDurable(EndpointKind kind, String name, Permission wanted, String action) {
+        EndpointConfig endpoint = scope.require(kind, name, wanted);
+        refuseTemporary(kind, name, action);
+        return endpoint;
+    }
+
+    /** A temporary endpoint is its owners' alone [spec 1.4]. */
+    private static void refuseTemporary(EndpointKind kind, String name, String what) {
+        if (EndpointName.isTemporary(name)) {
+            throw BrokerException.refused(
+                    ErrorCode.NOT_ALLOWED,
+                    what + " " + EndpointConfig.label(kind, name),
+                    "the name of a temporary endpoint",
+                    "other names; it is made for its owner and gone with it");
+        }
+    }
+
+    private void commit(Consumer<EndpointSteps> step) {
+        ConfigurationDraft.commit(scope.core(), draft -> step.accept(new EndpointSteps(draft)));
+    }
+
+    private EndpointView committed(Function<EndpointSteps, EndpointConfig> step) {
+        return ConfigurationDraft.committed(scope.core(), draft -> step.apply(new EndpointSteps(draft)))
+                .view();
+    }
+}

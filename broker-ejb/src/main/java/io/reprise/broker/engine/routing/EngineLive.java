@@ -1,0 +1,67 @@
+package io.reprise.broker.engine.routing;
+
+import io.reprise.broker.engine.access.Revocable;
+import io.reprise.broker.engine.client.ClientTally;
+import io.reprise.broker.engine.feature.CallScope;
+import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.model.live.LiveMessage;
+import io.reprise.broker.model.live.LiveRequest;
+import io.reprise.broker.model.live.LiveStatistics;
+import io.reprise.broker.model.live.LiveSubjects;
+import io.reprise.broker.model.live.LiveSubscription;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.topic.TopicName;
+import java.util.Optional;
+
+/** The live side of whoever serves the VPN now. Thread-safe; holds no state of its own. */
+final class EngineLive implements LiveSubjects {
+    private final CallScope scope;
+    private final ClientTally client;
+
+    EngineLive(CallScope scope, ClientTally client) {
+        this.scope = scope;
+        this.client = client;
+    }
+
+    @Override
+    public LiveSubscription subscribe(LiveRequest request, Runnable ready) {
+        Runnable check =
+                () -> request.filters().forEach(filter -> scope.access().requireSubscribe(scope.directory(), filter));
+        check.run();
+        LiveSubscription subscription =
+                scope.epoch().live().subscribe(request, ready, scope.statistics(request.clientName()));
+        try {
+            if (subscription instanceof Revocable revocable) {
+                scope.watch(revocable, check);
+            }
+            return subscription;
+        } catch (RuntimeException lost) {
+            subscription.close();
+            throw lost;
+        }
+    }
+
+    @Override
+    public void publish(Message direct) {
+        scope.access().requireSend(scope.directory(), direct.topic());
+        scope.epoch().live().publish(direct, client);
+    }
+
+    @Override
+    public Optional<LiveMessage> snapshot(TopicName subject) {
+        scope.access().requireRead(scope.directory(), subject);
+        return scope.epoch().live().snapshot(subject);
+    }
+
+    @Override
+    public boolean deleteSnapshot(TopicName subject) {
+        scope.access().requirePublish(scope.directory(), subject);
+        return scope.epoch().live().deleteSnapshot(subject);
+    }
+
+    @Override
+    public LiveStatistics statistics() {
+        VpnEpoch epoch = scope.vpn().tenureOrNull();
+        return epoch == null ? LiveStatistics.NONE : epoch.live().statistics();
+    }
+}

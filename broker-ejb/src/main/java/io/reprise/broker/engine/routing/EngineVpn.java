@@ -1,0 +1,279 @@
+package io.reprise.broker.engine.routing;
+
+import io.reprise.broker.engine.access.PublishRight;
+import io.reprise.broker.engine.client.ClientTally;
+import io.reprise.broker.engine.commit.EncodedMessage;
+import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.endpoint.EndpointDirectory;
+import io.reprise.broker.engine.feature.CallScope;
+import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.engine.log.UploadRef;
+import io.reprise.broker.engine.selector.Selector;
+import io.reprise.broker.engine.state.BranchState;
+import io.reprise.broker.engine.store.StoreUnavailableException;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Browse;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.delivery.TemporaryEndpoint;
+import io.reprise.broker.model.delivery.TemporaryRequest;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.live.LiveSubjects;
+import io.reprise.broker.model.management.EndpointAdministration;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.CommitOutcome.Rejected;
+import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Redelivery;
+import io.reprise.broker.model.vpn.Routing;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import javax.transaction.xa.Xid;
+import org.jspecify.annotations.Nullable;
+
+/** A caller's connection to a VPN: checks its units of work and queues them in the current ownership epoch. Thread-safe. */
+final class EngineVpn implements MessageVpn {
+    private final CallScope scope;
+    private final ClientTally client;
+
+    EngineVpn(CallScope scope, ClientTally client) {
+        this.scope = scope;
+        this.client = client;
+    }
+
+    @Override
+    public MessageVpn named(String clientName) {
+        return new EngineVpn(scope, scope.statistics(clientName));
+    }
+
+    @Override
+    public String name() {
+        return scope.caller().vpnName();
+    }
+
+    @Override
+    public CommitOutcome commit(WorkUnit unit) {
+        return submit(unit).await();
+    }
+
+    @Override
+    public PendingOutcome submit(WorkUnit unit) {
+
+        return put(
+                unit,
+                (publishing, ready) -> publishing.submit(
+                        ready.messages(),
+                        ready.acknowledgements(),
+                        ready.right(),
+                        unit.isAnsweredAtAdmission(),
+                        client));
+    }
+
+    @Override
+    public PendingOutcome fail(Delivery delivery) {
+        return ((EngineDelivery) delivery).release();
+    }
+
+    @Override
+    public PendingOutcome reject(Delivery delivery) {
+        return ((EngineDelivery) delivery).reject();
+    }
+
+    @Override
+    public CommitOutcome prepare(Xid xid, WorkUnit unit) {
+
+        BranchId branch = BranchId.of(xid);
+        return put(
+                        unit,
+                        (publishing, ready) -> publishing.prepare(
+                                branch, ready.messages(), ready.acknowledgements(), ready.right(), client))
+                .await();
+    }
+
+    /** A unit on its way into the core. */
+    private record Ready(List<EncodedMessage> messages, List<EngineDelivery> acknowledgements, PublishRight right) {}
+
+    /** Puts a ready unit into a core. */
+    private interface Entrance {
+        PendingOutcome put(Publishing publishing, Ready unit);
+    }
+
+    private PendingOutcome put(WorkUnit unit, Entrance entrance) {
+        VpnEpoch epoch;
+        PublishRight right;
+        MessageEncoding encoding;
+        try {
+            epoch = scope.epoch();
+            right = authorize(unit, epoch.core().directory());
+            encoding = MessageEncoding.of(unit.publishes(), epoch.core().store());
+        } catch (BrokerException e) {
+            return refused(unit, e.code(), String.valueOf(e.getMessage()));
+        } catch (StoreUnavailableException e) {
+            return refused(unit, ErrorCode.DATABASE_UNAVAILABLE, "not stored: " + e.getMessage());
+        }
+        PendingOutcome outcome = enter(unit, encoding.messages(), right, epoch, entrance);
+        deleteIfRejected(outcome, encoding.upload(), epoch);
+        return outcome;
+    }
+
+    private PublishRight authorize(WorkUnit unit, EndpointDirectory directory) {
+        if (unit.publishes().isEmpty() || scope.caller().client() == null) {
+            return PublishRight.UNBOUND;
+        }
+        PublishRight right = scope.access().publishRight(directory);
+        unit.publishes().forEach(message -> scope.access().requireSend(directory, message.topic()));
+        return right;
+    }
+
+    private PendingOutcome refused(WorkUnit unit, ErrorCode code, String text) {
+        int messages = unit.publishes().size();
+        if (messages > 0) {
+            scope.vpn().counters().rejected(code, messages);
+            client.refused(code, messages);
+        }
+        return PendingOutcome.of(new Rejected(code, text));
+    }
+
+    /** What was uploaded in vain goes at once; what a fault leaves behind goes at the next start. */
+    private void deleteIfRejected(PendingOutcome outcome, @Nullable UploadRef upload, VpnEpoch epoch) {
+        if (upload != null) {
+            outcome.whenSettled(epoch.background(), how -> {
+                if (how instanceof Rejected) {
+                    epoch.core().store().deleteUploads(List.of(upload));
+                }
+            });
+        }
+    }
+
+    /** Refuses the whole unit if another consumer may have received one of its messages. Void acknowledgements are left out. */
+    private PendingOutcome enter(
+            WorkUnit unit, List<EncodedMessage> messages, PublishRight right, VpnEpoch epoch, Entrance entrance) {
+        List<EngineDelivery> settling = new ArrayList<>(unit.acknowledgements().size());
+        for (Delivery delivery : unit.acknowledgements()) {
+            if (delivery instanceof EngineDelivery own) {
+                boolean current = epoch.core().dispatch().made(own);
+                if (current && own.beginSettling()) {
+                    settling.add(own);
+                } else if (!current || own.wasReturned()) {
+                    settling.forEach(EngineDelivery::settlingFailed);
+                    String cause =
+                            current ? "has gone back to its endpoint" : "was delivered before the VPN was reopened";
+                    return refused(
+                            unit,
+                            ErrorCode.DELIVERY_LOST,
+                            "Nothing was committed: message " + own.msgId() + " " + cause);
+                }
+            }
+        }
+        return entrance.put(epoch.state(Publishing.class), new Ready(messages, settling, right));
+    }
+
+    @Override
+    public CommitOutcome commitPrepared(Xid xid) {
+        BranchId branch = BranchId.of(xid);
+        return guarded(epoch -> {
+            BranchState prepared = branch(epoch, branch);
+            if (prepared == null) {
+                return new Rejected(ErrorCode.XA_UNKNOWN_BRANCH, "no prepared branch " + branch);
+            }
+            PreparedBodies bodies = PreparedBodies.read(
+                    prepared, epoch.core().store(), epoch.core().reader());
+            PendingOutcome outcome = epoch.state(Publishing.class).decide(branch, true, bodies.bodies());
+            deleteIfRejected(outcome, bodies.upload(), epoch);
+            CommitOutcome decided = outcome.await();
+            if (decided instanceof CommitOutcome.Stored stored) {
+                client.stored(stored.messages(), 0);
+            }
+            return decided;
+        });
+    }
+
+    @Override
+    public CommitOutcome rollbackPrepared(Xid xid) {
+        return guarded(epoch -> epoch.state(Publishing.class)
+                .decide(BranchId.of(xid), false, List.of())
+                .await());
+    }
+
+    private static @Nullable BranchState branch(VpnEpoch epoch, BranchId branch) {
+        return epoch.core()
+                .atBoundary(state -> Optional.ofNullable(state.branch(branch)))
+                .orElse(null);
+    }
+
+    private CommitOutcome guarded(Function<VpnEpoch, CommitOutcome> work) {
+        try {
+            return work.apply(scope.epoch());
+        } catch (BrokerException e) {
+            return new Rejected(e.code(), String.valueOf(e.getMessage()));
+        } catch (StoreUnavailableException e) {
+            return new Rejected(ErrorCode.DATABASE_UNAVAILABLE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public List<Xid> preparedBranches() {
+        return scope.core().atBoundary(state -> {
+            List<Xid> branches = new ArrayList<>();
+            state.branches().forEach(branch -> branches.add(branch.branch()));
+            return branches;
+        });
+    }
+
+    @Override
+    public Flow bind(BindRequest request) {
+        return scope.host().reference(Redelivery.class).bind(scope.caller(), request);
+    }
+
+    @Override
+    public TemporaryEndpoint createTemporary(TemporaryRequest request) {
+        return scope.host().reference(Routing.class).createTemporary(scope.caller(), request);
+    }
+
+    @Override
+    public Browse browse(EndpointKind kind, String endpointName, String selector) {
+        return scope.host().reference(Redelivery.class).browse(scope.caller(), kind, endpointName, selector);
+    }
+
+    @Override
+    public Predicate<Message> selector(String selector) {
+        if (selector.isBlank()) {
+            return message -> true;
+        }
+        Selector wanted = Selector.compile(selector);
+        return message -> wanted.matches(message, 1);
+    }
+
+    @Override
+    public Message requirePublish(Message message) {
+        if (scope.caller().client() == null) {
+            return message;
+        }
+        scope.access().requireSend(scope.directory(), message.topic());
+        return message.of(scope.username());
+    }
+
+    @Override
+    public void requirePermission(EndpointKind kind, String endpointName, Permission wanted) {
+        scope.require(kind, endpointName, wanted);
+    }
+
+    @Override
+    public EndpointAdministration endpoints() {
+        return new EngineEndpoints(scope);
+    }
+
+    @Override
+    public LiveSubjects live() {
+        return new EngineLive(scope, client);
+    }
+}

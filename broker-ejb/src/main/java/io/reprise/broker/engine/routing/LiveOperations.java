@@ -1,0 +1,101 @@
+package io.reprise.broker.engine.routing;
+
+import io.reprise.broker.engine.client.ClientTally;
+import io.reprise.broker.engine.commit.EncodedMessage;
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.live.LiveStore;
+import io.reprise.broker.engine.live.LiveStore.DirectSnapshot;
+import io.reprise.broker.engine.live.LiveStore.Ready;
+import io.reprise.broker.engine.log.Effect.Removal;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.PromotionPolicy;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.CommitOutcome.Rejected;
+import io.reprise.broker.model.publish.PendingOutcome;
+import java.util.List;
+import java.util.concurrent.Executor;
+
+/** Takes to the committer what the live side wants of the log. Any thread; its parts are thread-safe. */
+final class LiveOperations implements LiveStore {
+    private final VpnCore core;
+    private final Acceptance acceptance;
+    private final UndecidedSubjects undecided;
+    private final SnapshotWriter writer;
+
+    LiveOperations(VpnCore core, Acceptance acceptance, UndecidedSubjects undecided, Executor background) {
+        this.core = core;
+        this.acceptance = acceptance;
+        this.undecided = undecided;
+        this.writer = new SnapshotWriter(core.intake(), core.store(), background, core.timeoutMillis());
+    }
+
+    @Override
+    public Ready ready(List<DirectSnapshot> snapshots) {
+        return writer.ready(snapshots);
+    }
+
+    @Override
+    public PendingOutcome delete(String subject) {
+        return core.count(
+                0,
+                draft ->
+                        draft.subjects().removeSnapshot(draft.subjects().head(subject), Removal.PURGED, draft) ? 1 : 0);
+    }
+
+    @Override
+    public void promote(Message direct, ClientTally client) {
+        if (core.directory().replayLog() == null
+                && core.routing().match(direct.topic()).isEmpty()) {
+            return;
+        }
+        boolean waits = core.directory().vpn().settings().promotionPolicy() == PromotionPolicy.BACKPRESSURE;
+        if (!waits && !core.intake().mayPromote()) {
+            // A flood costs its publishers next to nothing.
+            core.counters().promotionDiscards.increment();
+            client.promotionDiscarded();
+            return;
+        }
+        EncodedMessage encoded = EncodedMessage.of(direct);
+        PromoteOperation promote =
+                new PromoteOperation(encoded, core.counters(), client, acceptance, core.timeoutMillis());
+        long maxMessageBytes = core.store().maxRowBytes() / 2;
+        if (encoded.entryBytes() > maxMessageBytes) {
+            promote.settle(new Rejected(
+                    ErrorCode.MESSAGE_TOO_BIG, encoded.entryBytes() + " B, at most " + maxMessageBytes + " B"));
+            return;
+        }
+        core.intake().offerPromoted(promote, waits ? core.timeoutMillis() : 0);
+    }
+
+    @Override
+    public boolean follow(Message direct, Runnable then, Runnable lost) {
+        String subject = direct.topic().text();
+        if (!undecided.contains(subject)) {
+            return false;
+        }
+        undecided.add(subject);
+        FollowOperation follow = new FollowOperation(
+                direct, () -> inTurn(subject, then), () -> inTurn(subject, lost), acceptance, core.timeoutMillis());
+        core.intake().offer(follow, 0);
+        return true;
+    }
+
+    /** Until it is done, the next direct message goes behind it. */
+    private void inTurn(String subject, Runnable then) {
+        try {
+            then.run();
+        } finally {
+            undecided.remove(subject);
+        }
+    }
+
+    @Override
+    public long promotedMsgs() {
+        return core.counters().promoted.sum();
+    }
+
+    @Override
+    public long promotionDiscards() {
+        return core.counters().promotionDiscards.sum();
+    }
+}

@@ -1,0 +1,44 @@
+package io.reprise.broker.engine.routing;
+
+import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.model.vpn.BrokerLocator;
+import io.reprise.broker.model.vpn.Routing;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import jakarta.annotation.Resource;
+import jakarta.ejb.ConcurrencyManagement;
+import jakarta.ejb.ConcurrencyManagementType;
+import jakarta.ejb.DependsOn;
+import jakarta.ejb.EJB;
+import jakarta.ejb.Local;
+import jakarta.ejb.SessionContext;
+import jakarta.ejb.Singleton;
+import jakarta.ejb.Startup;
+import jakarta.ejb.TransactionManagement;
+import jakarta.ejb.TransactionManagementType;
+
+/** The Routing singleton. It suspends the caller's transaction, and takes no lock because the committer orders all changes. */
+@Singleton(name = "Routing")
+@Startup
+@DependsOn("Lifecycle")
+@Local(Routing.class)
+@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
+@TransactionManagement(TransactionManagementType.BEAN)
+@SuppressWarnings("NullAway.Init") // injected by the container
+public class RoutingBean extends RoutingService {
+    @EJB
+    private BrokerLocator lifecycle;
+
+    @Resource
+    private SessionContext context;
+
+    @PostConstruct
+    void started() {
+        start(FeatureHost.of(lifecycle), context.getBusinessObject(Routing.class));
+    }
+
+    @PreDestroy
+    void destroyed() {
+        stop();
+    }
+}

@@ -1,0 +1,90 @@
+package io.reprise.broker.engine.routing;
+
+import io.reprise.broker.engine.commit.Draft;
+import io.reprise.broker.engine.commit.DraftSubjects;
+import io.reprise.broker.engine.commit.EncodedMessage;
+import io.reprise.broker.engine.commit.Operation;
+import io.reprise.broker.engine.commit.SubjectHeads.Head;
+import io.reprise.broker.engine.live.LiveStore.DirectSnapshot;
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.CommitOutcome.Stored;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Direct retained messages to be stored as their subjects' snapshots [spec 3.1]. */
+final class SnapshotOperation extends Operation {
+    private final List<Item> items;
+    private final Consumer<List<Item>> inVain;
+    private final int entryBytes;
+    /** The committer's. */
+    private final List<Item> leftOut = new ArrayList<>(0);
+
+    /** A snapshot and its stored bytes. */
+    record Item(DirectSnapshot snapshot, EncodedMessage encoded) {}
+
+    /** @param inVain told what is certainly not stored; only hands over */
+    SnapshotOperation(List<Item> items, Consumer<List<Item>> inVain, long timeoutMillis) {
+        super(timeoutMillis);
+        this.items = items;
+        this.inVain = inVain;
+        this.entryBytes = 64
+                + items.stream().mapToInt(item -> item.encoded().entryBytes()).sum();
+    }
+
+    @Override
+    public int entryBytes() {
+        return entryBytes;
+    }
+
+    @Override
+    protected void settled(CommitOutcome how) {
+        if (how instanceof CommitOutcome.Rejected) {
+            inVain.accept(items);
+        } else if (how instanceof CommitOutcome.Stored) {
+            inVain.accept(leftOut);
+        }
+    }
+
+    /** Those that no newer guaranteed one has replaced. */
+    @Override
+    protected boolean decide(Draft draft) {
+        int stored = 0;
+        for (Item item : items) {
+            DirectSnapshot snapshot = item.snapshot();
+            Head head = draft.subjects().head(snapshot.message().topic().text());
+            if (head.retainedMsgId() <= snapshot.afterMsgId()) {
+                draft.place(template(item, draft));
+                stored++;
+            } else {
+                leftOut.add(item);
+            }
+        }
+        draft.include(this, new Stored(0, stored));
+        return true;
+    }
+
+    private static MessageSlot template(Item item, Draft draft) {
+        DirectSnapshot snapshot = item.snapshot();
+        EncodedMessage encoded = item.encoded();
+        Message message = snapshot.message();
+        return new MessageSlot(
+                0,
+                message.topic().text(),
+                encoded.sizeBytes(),
+                message.priority(),
+                false,
+                false,
+                snapshot.takenInMillis(),
+                0,
+                snapshot.position(),
+                DraftSubjects.snapshotOnly(),
+                Acceptance.body(encoded, draft),
+                message.dmqEligible(),
+                0,
+                true,
+                null);
+    }
+}

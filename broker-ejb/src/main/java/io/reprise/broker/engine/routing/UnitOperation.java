@@ -1,0 +1,142 @@
+package io.reprise.broker.engine.routing;
+
+import io.reprise.broker.engine.access.PublishRight;
+import io.reprise.broker.engine.commit.Draft;
+import io.reprise.broker.engine.commit.EncodedMessage;
+import io.reprise.broker.engine.commit.Operation;
+import io.reprise.broker.engine.commit.Outcomes;
+import io.reprise.broker.engine.commit.Planned;
+import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.Effect.Removal;
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.CommitOutcome.Stored;
+import java.util.List;
+
+/** Messages to publish and deliveries to acknowledge, whole or not at all. */
+final class UnitOperation extends Operation {
+    private final Acceptance acceptance;
+    private final List<EncodedMessage> messages;
+    private final List<EngineDelivery> acknowledgements;
+    private final int entryBytes;
+    private final boolean answeredAtAdmission;
+    private final PublishRight right;
+    private final UndecidedSubjects undecided;
+    private final PublishTally tally;
+    private boolean isDecided;
+    private int admittedMessages;
+
+    /**
+     * A unit.
+     *
+     * @param right by which its messages are published
+     * @param answeredAtAdmission whether it is settled when it is in a draft, before that is written [spec 1.5]
+     */
+    UnitOperation(
+            List<EncodedMessage> messages,
+            List<EngineDelivery> acknowledgements,
+            PublishRight right,
+            boolean answeredAtAdmission,
+            UndecidedSubjects undecided,
+            PublishTally tally,
+            Acceptance acceptance,
+            long timeoutMillis) {
+        super(timeoutMillis);
+        this.acceptance = acceptance;
+        this.tally = tally;
+        this.right = right;
+        this.undecided = undecided;
+        this.answeredAtAdmission = answeredAtAdmission;
+        this.messages = messages;
+        this.acknowledgements = acknowledgements;
+        this.entryBytes = entryBytes(messages, acknowledgements.size());
+    }
+
+    static int entryBytes(List<EncodedMessage> messages, int acknowledgements) {
+        int bytes = 64 + 8 * acknowledgements;
+        for (EncodedMessage message : messages) {
+            bytes += message.entryBytes();
+        }
+        return bytes;
+    }
+
+    /** It is in a draft with so many messages; its sender is told now, if that is enough. The committer's. */
+    void admitted(int messagesInDraft) {
+        if (answeredAtAdmission) {
+            admittedMessages = messagesInDraft;
+            settle(new CommitOutcome.Admitted(messagesInDraft));
+        }
+    }
+
+    @Override
+    protected int lostMessages() {
+        int lost = admittedMessages;
+        admittedMessages = 0;
+        return lost;
+    }
+
+    @Override
+    public int entryBytes() {
+        return entryBytes;
+    }
+
+    @Override
+    protected int intakeKib() {
+        return messages.isEmpty() ? 0 : 1 + entryBytes / 1024;
+    }
+
+    @Override
+    protected void settled(CommitOutcome how) {
+        tally.settled(how);
+        if (how instanceof CommitOutcome.Rejected) {
+            acknowledgements.forEach(EngineDelivery::settlingFailed);
+        }
+        if (!(how instanceof CommitOutcome.Admitted)) {
+            over();
+        }
+    }
+
+    @Override
+    protected void over() {
+        if (!isDecided) {
+            isDecided = true;
+            undecided.remove(messages);
+        }
+    }
+
+    @Override
+    protected boolean decide(Draft draft) {
+        List<AckRef> acks = acceptance.acknowledgeable(acknowledgements, draft);
+        Acceptance.Plan plan = acceptance.plan(this, right, messages, acks, draft);
+        List<Planned> planned = plan.accepted();
+        if (planned == null) {
+            return plan.isDecided();
+        }
+        long firstMsgId = 0;
+        int stored = 0;
+        for (Planned next : planned) {
+            if (next instanceof Planned.Accepted accepted) {
+                MessageSlot slot = acceptance.place(acceptance.template(accepted, draft), draft);
+                firstMsgId = firstMsgId == 0 ? slot.msgId() : firstMsgId;
+                stored++;
+                if (accepted.publisher() != null) {
+                    draft.publisher(accepted.publisher());
+                }
+            } else if (next instanceof Planned.Duplicate duplicate) {
+                draft.duplicate(duplicate.message());
+            }
+        }
+        acks.forEach(ack -> acknowledge(ack, draft));
+        draft.include(this, stored == 0 ? Outcomes.DONE : new Stored(firstMsgId, stored));
+        admitted(stored);
+        return true;
+    }
+
+    private static void acknowledge(AckRef ack, Draft draft) {
+        // One that a last-value queue has replaced in this same entry is gone already.
+        if (!draft.isRemoved(ack)) {
+            draft.remove(ack, Removal.ACKNOWLEDGED);
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package io.reprise.broker.engine.redelivery;
+
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.model.publish.PendingOutcome;
+import java.util.List;
+
+/** Queues single operations, for tests that need the outcome of exactly one log entry. */
+public final class RedeliverySteps {
+    private RedeliverySteps() {}
+
+    public static PendingOutcome retry(VpnCore core, EndpointDispatch seizedFrom, List<DeadMessage> messages) {
+        return core.offer(new RetryOperation(seizedFrom, messages, core));
+    }
+
+    public static PendingOutcome releaseDelayed(VpnCore core, EndpointDispatch on, List<Long> msgIds) {
+        return MessageActions.endDelays(core, on, msgIds);
+    }
+}

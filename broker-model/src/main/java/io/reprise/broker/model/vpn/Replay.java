@@ -1,0 +1,48 @@
+package io.reprise.broker.model.vpn;
+
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.ReplayLogAdministration;
+import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.replay.ReplayPreview;
+import io.reprise.broker.model.replay.ReplayRange;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.replay.ReplayStatus;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The singleton for the replay log and replays. Thread-safe. Changes block until they are durable and take no part in the caller's
+ * transaction. {@link io.reprise.broker.model.replay.Replays} lists the errors of each operation.
+ */
+public interface Replay {
+    String JNDI_NAME = "java:global/broker-ear/broker-ejb/Replay";
+
+    /** Starts a replay, replacing a running one. A client needs an exclusive endpoint and the permission to consume from it. */
+    ReplayRange start(Caller caller, EndpointKind kind, String endpointName, ReplayRequest request);
+
+    /** Like {@link #start}, but does nothing and returns empty if the endpoint has accepted this replay id before. */
+    Optional<ReplayRange> startOnce(
+            Caller caller, EndpointKind kind, String endpointName, String replayId, ReplayRequest request);
+
+    /** Whether the endpoint has accepted this replay id. */
+    boolean wasStarted(Caller caller, EndpointKind kind, String endpointName, String replayId);
+
+    /** Counts what {@link #start} would replay, under the same rules. */
+    ReplayPreview preview(Caller caller, EndpointKind kind, String endpointName, ReplayRequest request);
+
+    /** Cancels the running replay and restores the previous backlog. Needs an administrator. */
+    void cancel(Caller caller, EndpointKind kind, String endpointName);
+
+    /** Returns the progress of the current or last replay. A client needs the permission to read the endpoint. */
+    ReplayStatus status(Caller caller, EndpointKind kind, String endpointName);
+
+    /** Counts the VPN's endpoints by replay state. Needs an administrator. */
+    Map<ReplayState, Integer> counts(Caller caller);
+
+    /** Appends one logged message to an endpoint and returns its new id. Needs an administrator. */
+    ReplicationGroupMsgId copy(Caller caller, ReplicationGroupMsgId id, EndpointKind kind, String endpointName);
+
+    /** Returns the replay log's configuration, content and trimming. Needs an administrator. */
+    ReplayLogAdministration logs(Caller caller);
+}

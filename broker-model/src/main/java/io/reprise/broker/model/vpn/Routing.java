@@ -1,0 +1,37 @@
+package io.reprise.broker.model.vpn;
+
+import io.reprise.broker.model.delivery.DurableSubscription;
+import io.reprise.broker.model.delivery.TemporaryEndpoint;
+import io.reprise.broker.model.delivery.TemporaryRequest;
+import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.topic.TopicFilter;
+import java.util.Set;
+
+/**
+ * The singleton for endpoints, subscriptions and publishing. Thread-safe. Changes block until they are durable and take no part in the
+ * caller's transaction. A refused call throws {@link io.reprise.broker.model.error.BrokerException}.
+ */
+public interface Routing {
+    String JNDI_NAME = "java:global/broker-ear/broker-ejb/Routing";
+
+    /** Returns the plain object through which the caller publishes and settles messages. It outlives the singleton. */
+    MessageVpn connect(Caller caller);
+
+    /** Returns the durable queues and topic endpoints, limited to what the caller may do with them. */
+    VpnEndpoints endpoints(Caller caller);
+
+    /**
+     * Creates a durable subscription, or recreates it empty if its topic or selector differs [JMS 3.1 §8.3.3]. Refused with
+     * {@code NOT_ALLOWED} if that would affect a bound consumer, or if the existing one is shared differently.
+     */
+    void subscribe(Caller caller, DurableSubscription subscription);
+
+    /** Deletes a durable subscription. Refused with {@code NOT_FOUND}, or with {@code NOT_ALLOWED} while it has a consumer. */
+    void unsubscribe(Caller caller, String endpointName);
+
+    /** Creates a temporary queue or subscription, or joins a shared one; see {@link MessageVpn#createTemporary}. */
+    TemporaryEndpoint createTemporary(Caller caller, TemporaryRequest request);
+
+    /** Atomically replaces the filters of a durable queue, or of the caller's temporary queue. Concurrent calls share a commit. */
+    void setSubscriptions(Caller caller, String queueName, Set<TopicFilter> filters);
+}
