@@ -146,6 +146,12 @@ public final class ShippedServer implements AutoCloseable {
         }
     }
 
+    /** Kills the JVM that {@link #start} launched, and waits for its script to end. */
+    void kill() {
+        ProcessHandle.of(server.pid()).orElseThrow().descendants().forEach(ProcessHandle::destroyForcibly);
+        assertThat(server.ended(LIMIT)).isTrue();
+    }
+
     @Override
     public void close() {
         if (server != null && server.isAlive()) {
