@@ -10,11 +10,11 @@ import io.reprise.broker.model.documentation.CheckedInDocument;
 import io.reprise.broker.model.documentation.MarkdownTable;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.settings.Attribute;
+import io.reprise.broker.model.settings.AttributeType;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** STYLE 8: what may be set is declared once, and read once with all problems together. */
@@ -23,8 +23,8 @@ class ConfigurationTest {
     void unsetValuesAreTheDeclaredDefaults() {
         Configuration configuration = Configuration.read(new Properties());
 
-        for (Key key : EngineKeys.ALL) {
-            assertThat(configuration.number(key)).isEqualTo(key.defaultValue());
+        for (Attribute<?> key : EngineKeys.ALL.all()) {
+            assertThat(configuration.values().get(key)).isEqualTo(key.defaultValue());
         }
         assertThat(EngineSettings.defaults("n").publishTimeout()).isEqualTo(Duration.ofSeconds(30));
         assertThat(DatabaseOptions.defaults().ownerSilence()).isEqualTo(Duration.ofSeconds(10));
@@ -77,22 +77,27 @@ class ConfigurationTest {
         assertThatThrownBy(() -> Configuration.read(wrong))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_PARAMETER))
-                .hasMessageContaining("reprise.engine.publishTimeout=soon, allowed: 1–600000 ms")
-                .hasMessageContaining("reprise.engine.intakeSize=1, allowed: 1024–1048576 KiB")
-                .hasMessageContaining("reprise.engine.cachesize is no setting of the engine")
+                .hasMessageContaining("reprise.engine.publishTimeout = 'soon'; allowed: 1–600000 ms")
+                .hasMessageContaining("reprise.engine.intakeSize = 1; allowed: 1024–1048576 KiB")
+                .hasMessageContaining("reprise.engine.cachesize = '5'; allowed: no such attribute")
                 .hasMessageNotContaining("ownerSilence");
     }
 
     @Test
     void theEdgesAreAllowedAndBeyondThemNothingIs() {
-        for (Key key : EngineKeys.ALL) {
-            for (long value : new long[] {key.min(), key.max()}) {
-                assertThat(Configuration.read(Map.of(key.name(), value)).number(key))
+        for (Attribute<?> key : EngineKeys.ALL.all()) {
+            if (!(key.type() instanceof AttributeType.Whole range)) {
+                continue;
+            }
+            for (long value : new long[] {range.min(), range.max()}) {
+                assertThat(Configuration.read(Map.of(key.name(), value))
+                                .values()
+                                .get(key))
                         .isEqualTo(value);
             }
-            for (long value : new long[] {key.min() - 1, key.max() + 1}) {
+            for (long value : new long[] {range.min() - 1, range.max() + 1}) {
                 assertThatThrownBy(() -> Configuration.read(Map.of(key.name(), value)))
-                        .hasMessageContaining(key.name() + "=" + value);
+                        .hasMessageContaining(key.name() + " = " + value);
             }
         }
     }
@@ -115,26 +120,13 @@ class ConfigurationTest {
         assertThat(Configuration.defaults().text(EngineKeys.DEFINITIONS_CONFLICT))
                 .isEqualTo("keep");
         assertThatThrownBy(() -> Configuration.read(Map.of("reprise.engine.definitionsConflict", "win")))
-                .hasMessageContaining("reprise.engine.definitionsConflict=win, allowed: fail, replace, keep");
-    }
-
-    @Test
-    void namesAreDeclaredOnce() {
-        Set<String> names = new HashSet<>();
-
-        assertThat(EngineKeys.ALL)
-                .allSatisfy(
-                        key -> assertThat(names.add(key.name())).as(key.name()).isTrue());
+                .hasMessageContaining("reprise.engine.definitionsConflict = 'win'; allowed: fail, replace, keep");
     }
 
     @Test
     void thePageIsWhatTheDeclarationsSay() {
         MarkdownTable table = new MarkdownTable("Property", "Allowed", "Default", "Meaning");
-        for (Key key : EngineKeys.ALL) {
-            table.row("`" + key.name() + "`", key.allowed(), "`" + key.defaultValue() + "`", key.text());
-        }
-
-        for (TextKey key : EngineKeys.TEXTS) {
+        for (Attribute<?> key : EngineKeys.ALL.all()) {
             table.row("`" + key.name() + "`", key.allowed(), "`" + key.defaultValue() + "`", key.text());
         }
 

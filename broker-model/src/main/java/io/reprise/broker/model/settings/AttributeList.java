@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,5 +69,28 @@ public final class AttributeList {
     public AttributeValues defaults() {
         return new AttributeValues(
                 this, byName.values().stream().map(Attribute::defaultValue).toArray());
+    }
+
+    /**
+     * Reads the attributes from the system properties whose names start with the prefix.
+     *
+     * @throws InvalidSettingsException naming every unknown name and invalid value
+     */
+    public AttributeValues readProperties(String prefix, Map<?, ?> properties) {
+        Map<String, Object> given = new TreeMap<>();
+        properties.forEach((key, value) -> {
+            if (key instanceof String name && name.startsWith(prefix)) {
+                given.put(name, parse(named(name), String.valueOf(value).strip()));
+            }
+        });
+        return defaults().with(given);
+    }
+
+    private static Object parse(@Nullable Attribute<?> attribute, String text) {
+        AttributeType<?> type = attribute == null ? null : attribute.type();
+        if (type instanceof AttributeType.Flag && text.matches("(?i)true|false")) {
+            return Boolean.valueOf(text);
+        }
+        return type instanceof AttributeType.Whole && text.matches("[+-]?[0-9]{1,18}") ? Long.valueOf(text) : text;
     }
 }

@@ -3,7 +3,6 @@ package io.reprise.broker.ra.wire;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.settings.Attribute;
-import io.reprise.broker.model.settings.AttributeType;
 import io.reprise.broker.model.settings.AttributeValues;
 import io.reprise.broker.model.wire.ListenerView;
 import java.net.InetAddress;
@@ -11,7 +10,6 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** The validated values of {@link WireKeys}. Immutable. */
 public final class WireSettings {
@@ -27,26 +25,9 @@ public final class WireSettings {
      * @throws BrokerException {@code INVALID_PARAMETER}, naming every unknown name and invalid value
      */
     public static WireSettings read(Map<?, ?> properties) {
-        Map<String, Object> given = new TreeMap<>();
-        properties.forEach((key, value) -> {
-            if (key instanceof String name && name.startsWith(WireKeys.PREFIX)) {
-                given.put(name, parse(name, String.valueOf(value).strip()));
-            }
-        });
-        WireSettings settings = new WireSettings(WireKeys.ALL.defaults().with(given));
+        WireSettings settings = new WireSettings(WireKeys.ALL.readProperties(WireKeys.PREFIX, properties));
         settings.listeners().forEach(settings::requireSecure);
         return settings;
-    }
-
-    private static Object parse(String name, String text) {
-        Attribute<?> key = WireKeys.ALL.named(name);
-        if (key == null || key.type() instanceof AttributeType.Text) {
-            return text;
-        }
-        if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")) {
-            return Boolean.valueOf(text);
-        }
-        return text.matches("[+-]?[0-9]{1,18}") ? Long.valueOf(text) : text;
     }
 
     private void requireSecure(ListenerView listener) {

@@ -4,7 +4,7 @@ import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.web.settings.WebSetting;
+import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.web.settings.WebSettings;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -86,7 +86,7 @@ final class HttpConsumers {
                 "consumers over HTTP of '" + key.user() + "' on VPN '" + key.vpn() + "'");
     }
 
-    private static void requireFewer(long there, int limit, WebSetting setting, String what) {
+    private static void requireFewer(long there, int limit, Attribute<Long> setting, String what) {
         if (there >= limit) {
             throw BrokerException.refused(
                     ErrorCode.TOO_MANY_CONSUMERS, what, there + " are there", limit + " (" + setting.name() + ")");

@@ -1,11 +1,11 @@
 package io.reprise.broker.web.settings;
 
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.error.ErrorCode;
-import java.util.List;
+import io.reprise.broker.model.settings.Attribute;
+import io.reprise.broker.model.settings.AttributeList;
+import io.reprise.broker.model.settings.AttributeType;
+import io.reprise.broker.model.settings.AttributeValues;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * What an operator may set of HTTP, by system properties that are read once at start; {@code docs/live-http.md} and {@code
@@ -25,18 +25,21 @@ public record WebSettings(
         int maxUnsettledMessages,
         int maxUnsettledMegabytes,
         AllowedTargets allowedTargets) {
-    public static final WebSetting MAX_CONNECTIONS = new WebSetting("reprise.web.maxConnections", 1, 1_000_000, 10_000);
-    public static final WebSetting MAX_CONSUMERS = new WebSetting("reprise.web.maxConsumers", 1, 100_000, 1_000);
-    public static final WebSetting MAX_CONSUMERS_PER_USER =
-            new WebSetting("reprise.web.maxConsumersPerUser", 1, 100_000, 100);
-    public static final WebSetting MAX_UNSETTLED_MESSAGES =
-            new WebSetting("reprise.web.maxUnsettledMessages", 1, 100_000, 1_000);
-    public static final WebSetting MAX_UNSETTLED_MEGABYTES =
-            new WebSetting("reprise.web.maxUnsettledMegabytes", 1, 1_000, 50);
+    static final AttributeList ALL = new AttributeList("web module");
 
-    /** Every setting that is a number. */
-    public static final List<WebSetting> ALL = List.of(
-            MAX_CONNECTIONS, MAX_CONSUMERS, MAX_CONSUMERS_PER_USER, MAX_UNSETTLED_MESSAGES, MAX_UNSETTLED_MEGABYTES);
+    public static final Attribute<Long> MAX_CONNECTIONS = number("reprise.web.maxConnections", 1, 1_000_000, 10_000);
+    public static final Attribute<Long> MAX_CONSUMERS = number("reprise.web.maxConsumers", 1, 100_000, 1_000);
+    public static final Attribute<Long> MAX_CONSUMERS_PER_USER =
+            number("reprise.web.maxConsumersPerUser", 1, 100_000, 100);
+    public static final Attribute<Long> MAX_UNSETTLED_MESSAGES =
+            number("reprise.web.maxUnsettledMessages", 1, 100_000, 1_000);
+    public static final Attribute<Long> MAX_UNSETTLED_MEGABYTES =
+            number("reprise.web.maxUnsettledMegabytes", 1, 1_000, 50);
+
+    private static final Attribute<String> ALLOWED_TARGETS =
+            ALL.declare(AllowedTargets.NAME, new AttributeType.Text(Integer.MAX_VALUE), "", "", "");
+    private static final Attribute<String> ALLOWED_ORIGINS =
+            ALL.declare(AllowedOrigins.NAME, new AttributeType.Text(Integer.MAX_VALUE), "", "", "");
 
     public static final WebSettings DEFAULTS = read(Map.of());
 
@@ -49,31 +52,20 @@ public record WebSettings(
      * @throws BrokerException INVALID_PARAMETER if a value is out of range, or a name is none
      */
     public static WebSettings read(Map<?, ?> properties) {
-        Map<String, String> ours = new TreeMap<>();
-        properties.forEach((name, value) -> {
-            if (String.valueOf(name).startsWith(PREFIX)) {
-                ours.put(String.valueOf(name), String.valueOf(value));
-            }
-        });
-        WebSettings read = new WebSettings(
-                MAX_CONNECTIONS.take(ours),
-                MAX_CONSUMERS.take(ours),
-                MAX_CONSUMERS_PER_USER.take(ours),
-                MAX_UNSETTLED_MESSAGES.take(ours),
-                MAX_UNSETTLED_MEGABYTES.take(ours),
-                AllowedTargets.parse(ours.getOrDefault(AllowedTargets.NAME, "")));
-        ours.remove(AllowedTargets.NAME);
-        AllowedOrigins.parse(ours.getOrDefault(AllowedOrigins.NAME, ""));
-        ours.remove(AllowedOrigins.NAME);
-        if (!ours.isEmpty()) {
-            throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER,
-                    "settings of HTTP",
-                    ours.keySet(),
-                    ALL.stream().map(WebSetting::name).collect(Collectors.joining(", ")) + ", " + AllowedTargets.NAME
-                            + ", " + AllowedOrigins.NAME);
-        }
-        return read;
+
+        AttributeValues values = ALL.readProperties(PREFIX, properties);
+        AllowedOrigins.parse(values.get(ALLOWED_ORIGINS));
+        return new WebSettings(
+                values.get(MAX_CONNECTIONS).intValue(),
+                values.get(MAX_CONSUMERS).intValue(),
+                values.get(MAX_CONSUMERS_PER_USER).intValue(),
+                values.get(MAX_UNSETTLED_MESSAGES).intValue(),
+                values.get(MAX_UNSETTLED_MEGABYTES).intValue(),
+                AllowedTargets.parse(values.get(ALLOWED_TARGETS)));
+    }
+
+    private static Attribute<Long> number(String name, long min, long max, long defaultValue) {
+        return ALL.declare(name, new AttributeType.Whole(min, max), "", defaultValue, "");
     }
 
     /** The same with another number of live connections. */

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.settings.Attribute;
+import io.reprise.broker.model.settings.AttributeType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,7 +30,7 @@ class WebSettingsTest {
     void refusesANumberOutOfRange(String value) {
         assertThatThrownBy(() -> WebSettings.read(Map.of("reprise.web.maxConnections", value)))
                 .isInstanceOf(BrokerException.class)
-                .hasMessageContaining("reprise.web.maxConnections: '" + value + "'; allowed: 1–1000000");
+                .hasMessageContainingAll("reprise.web.maxConnections = ", value, "allowed: 1–1000000");
     }
 
     @Test
@@ -40,16 +42,16 @@ class WebSettingsTest {
 
     @ParameterizedTest
     @MethodSource("settings")
-    void isInADocument(WebSetting setting) throws IOException {
+    void isInADocument(Attribute<?> setting) throws IOException {
         String documents = Files.readString(Path.of("../docs/live-http.md"))
                 + Files.readString(Path.of("../docs/http-messaging.md"));
 
         assertThat(documents)
-                .contains("| `" + setting.name() + "` | " + setting.min() + "–" + setting.max() + " | `"
-                        + setting.defaultValue() + "` |");
+                .contains(
+                        "| `" + setting.name() + "` | " + setting.allowed() + " | `" + setting.defaultValue() + "` |");
     }
 
-    static List<WebSetting> settings() {
-        return WebSettings.ALL;
+    static Stream<Attribute<?>> settings() {
+        return WebSettings.ALL.all().stream().filter(setting -> setting.type() instanceof AttributeType.Whole);
     }
 }
