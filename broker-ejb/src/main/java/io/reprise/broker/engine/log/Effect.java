@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.log;
 
+import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.replay.ReplayFailure;
 import java.util.List;
@@ -62,6 +63,12 @@ public sealed interface Effect {
 
     /** A branch is decided and forgotten; what it did stands in this same entry. */
     record BranchDecided(BranchId branch, boolean committed) implements Effect {}
+
+    /** An administrator made the preceding decision. The heuristic outcome is kept until {@link BranchForgotten}. */
+    record BranchResolved(TransactionView outcome) implements Effect {}
+
+    /** The heuristic outcome of a branch is discarded. */
+    record BranchForgotten(BranchId branch) implements Effect {}
 
     /** An endpoint exists from here on. */
     record EndpointCreated(long endpointId) implements Effect {}

@@ -1,7 +1,9 @@
 package io.reprise.broker.engine.log;
 
 import io.reprise.broker.engine.log.Effect.BranchDecided;
+import io.reprise.broker.engine.log.Effect.BranchForgotten;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
+import io.reprise.broker.engine.log.Effect.BranchResolved;
 import io.reprise.broker.engine.log.Effect.Counted;
 import io.reprise.broker.engine.log.Effect.Delayed;
 import io.reprise.broker.engine.log.Effect.EndpointCreated;
@@ -54,6 +56,8 @@ public final class EntryCodec {
     private static final int DELAYED = 18;
     private static final int QUIESCED = 19;
     private static final int REPLAY_JOINED = 20;
+    private static final int BRANCH_RESOLVED = 21;
+    private static final int BRANCH_FORGOTTEN = 22;
 
     private EntryCodec() {}
 
@@ -160,6 +164,10 @@ public final class EntryCodec {
             writeWork(out, prepared.work());
         } else if (effect instanceof BranchDecided decided) {
             writeBranch(out.writeByte(BRANCH_DECIDED), decided.branch()).writeByte(decided.committed() ? 1 : 0);
+        } else if (effect instanceof BranchResolved resolved) {
+            out.writeByte(BRANCH_RESOLVED).writeBytes(HeuristicCodec.encode(resolved.outcome()));
+        } else if (effect instanceof BranchForgotten forgotten) {
+            writeBranch(out.writeByte(BRANCH_FORGOTTEN), forgotten.branch());
         } else if (effect instanceof EndpointCreated created) {
             out.writeByte(ENDPOINT_CREATED).writeVarLong(created.endpointId());
         } else if (effect instanceof EndpointDeleted deleted) {
@@ -197,6 +205,8 @@ public final class EntryCodec {
             case PUBLISHER_ACCEPTED -> readPublisher(in);
             case BRANCH_PREPARED -> new BranchPrepared(readBranch(in), readWork(in));
             case BRANCH_DECIDED -> new BranchDecided(readBranch(in), readBoolean(in));
+            case BRANCH_RESOLVED -> new BranchResolved(HeuristicCodec.decode(in.readBytes()));
+            case BRANCH_FORGOTTEN -> new BranchForgotten(readBranch(in));
             case ENDPOINT_CREATED -> new EndpointCreated(in.readVarLong());
             case ENDPOINT_DELETED -> new EndpointDeleted(in.readVarLong());
             case TRIMMED -> new Trimmed(in.readVarLong(), in.readVarLong(), in.readVarLong());
@@ -227,7 +237,7 @@ public final class EntryCodec {
         return new Horizon(endpointId, priority, in.readVarLong());
     }
 
-    private static boolean readBoolean(WireReader in) {
+    static boolean readBoolean(WireReader in) {
         int stored = in.readByte();
         if (stored > 1) {
             throw new MalformedWireException("truth value " + stored + ", allowed 0-1");
@@ -281,13 +291,13 @@ public final class EntryCodec {
         return new PublisherAccepted(in.readString(), in.readVarLong());
     }
 
-    private static WireWriter writeBranch(WireWriter out, BranchId branch) {
+    static WireWriter writeBranch(WireWriter out, BranchId branch) {
         return out.writeSigned(branch.getFormatId())
                 .writeBytes(branch.getGlobalTransactionId())
                 .writeBytes(branch.getBranchQualifier());
     }
 
-    private static BranchId readBranch(WireReader in) {
+    static BranchId readBranch(WireReader in) {
         return new BranchId((int) in.readSigned(), in.readBytes(), in.readBytes());
     }
 

@@ -2,13 +2,16 @@ package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.LogRoom;
+import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.Outcomes;
 import io.reprise.broker.engine.commit.Planned;
 import io.reprise.broker.engine.commit.SubjectHeads;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.Effect.BranchDecided;
+import io.reprise.broker.engine.log.Effect.BranchForgotten;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
+import io.reprise.broker.engine.log.Effect.BranchResolved;
 import io.reprise.broker.engine.log.Effect.Counted;
 import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
@@ -19,6 +22,9 @@ import io.reprise.broker.engine.state.BranchState;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.TransactionState;
+import io.reprise.broker.model.management.TransactionView;
+import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
@@ -42,7 +48,7 @@ final class BranchDecider {
         if (draft.touchesBranch(prepare.branch())) {
             return false;
         }
-        if (state.branch(prepare.branch()) != null) {
+        if (state.branch(prepare.branch()) != null || state.heuristics().containsKey(prepare.branch())) {
             prepare.settle(
                     new Rejected(ErrorCode.XA_DUPLICATE_BRANCH, "branch " + prepare.branch() + " is prepared already"));
             return true;
@@ -75,24 +81,57 @@ final class BranchDecider {
     }
 
     /** False if it can't be decided before this draft is on disk. */
-    boolean decide(DecideOperation decide, Draft draft) {
+    boolean decide(BranchCompletion decide, Operation operation, Draft draft) {
         if (draft.touchesBranch(decide.branch())) {
             return false;
         }
         BranchState branch = state.branch(decide.branch());
-        if (branch == null) {
-            decide.settle(Outcomes.unknownBranch(decide.branch()));
+        // A commit without the bodies was requested before the branch was prepared.
+        if (branch == null
+                || (decide.isCommit()
+                        && decide.bodies().size() != branch.work().messages().size())) {
+            operation.settle(notInDoubt(decide.branch()));
             return true;
         }
         draft.branch(decide.branch());
         draft.effect(new BranchDecided(decide.branch(), decide.isCommit()));
         branch.work().messages().forEach(draft::unreserve);
         CommitOutcome outcome = decide.isCommit() ? commitBranch(branch, decide, draft) : rollBackBranch(branch, draft);
-        draft.include(decide, outcome);
+        TransactionView heuristic = decide.heuristic();
+        if (heuristic != null) {
+            draft.effect(new BranchResolved(heuristic));
+        }
+        draft.include(operation, outcome);
         return true;
     }
 
-    private CommitOutcome commitBranch(BranchState branch, DecideOperation decide, Draft draft) {
+    private Rejected notInDoubt(BranchId branch) {
+        TransactionView heuristic = state.heuristics().get(branch);
+        if (heuristic == null) {
+            return Outcomes.unknownBranch(branch);
+        }
+        return heuristic.state() == TransactionState.HEURISTICALLY_COMMITTED
+                ? new Rejected(ErrorCode.XA_HEURISTIC_COMMIT, "An administrator committed branch " + branch)
+                : new Rejected(ErrorCode.XA_HEURISTIC_ROLLBACK, "An administrator rolled back branch " + branch);
+    }
+
+    /** Discards a heuristic outcome. Returns false if that must wait for the next entry. */
+    boolean forget(BranchId branch, Operation operation, Draft draft) {
+        if (draft.touchesBranch(branch)) {
+            return false;
+        }
+        if (state.heuristics().containsKey(branch)) {
+            draft.branch(branch);
+            draft.effect(new BranchForgotten(branch));
+            draft.include(operation, Outcomes.DONE);
+        } else {
+            operation.settle(
+                    new Rejected(ErrorCode.XA_UNKNOWN_BRANCH, "Branch " + branch + " has no heuristic outcome"));
+        }
+        return true;
+    }
+
+    private CommitOutcome commitBranch(BranchState branch, BranchCompletion decide, Draft draft) {
         long firstMsgId = 0;
         List<MessageSlot> messages = branch.work().messages();
         for (int i = 0; i < messages.size(); i++) {

@@ -23,6 +23,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.management.EndpointAdministration;
+import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -179,29 +180,36 @@ final class EngineVpn implements MessageVpn {
 
     @Override
     public CommitOutcome commitPrepared(Xid xid) {
-        BranchId branch = BranchId.of(xid);
-        return guarded(epoch -> {
-            BranchState prepared = branch(epoch, branch);
-            if (prepared == null) {
-                return new Rejected(ErrorCode.XA_UNKNOWN_BRANCH, "no prepared branch " + branch);
-            }
-            PreparedBodies bodies = PreparedBodies.read(
-                    prepared, epoch.core().store(), epoch.core().reader());
-            PendingOutcome outcome = epoch.state(Publishing.class).decide(branch, true, bodies.bodies());
-            deleteIfRejected(outcome, bodies.upload(), epoch);
-            CommitOutcome decided = outcome.await();
-            if (decided instanceof CommitOutcome.Stored stored) {
-                client.stored(stored.messages(), 0);
-            }
-            return decided;
-        });
+        CommitOutcome outcome = complete(BranchId.of(xid), true, null);
+        if (outcome instanceof CommitOutcome.Stored stored) {
+            client.stored(stored.messages(), 0);
+        }
+        return outcome;
     }
 
     @Override
     public CommitOutcome rollbackPrepared(Xid xid) {
-        return guarded(epoch -> epoch.state(Publishing.class)
-                .decide(BranchId.of(xid), false, List.of())
-                .await());
+        return complete(BranchId.of(xid), false, null);
+    }
+
+    CommitOutcome complete(BranchId branch, boolean commit, @Nullable TransactionView heuristic) {
+        return guarded(epoch -> {
+            BranchState prepared = commit ? branch(epoch, branch) : null;
+            PreparedBodies bodies = prepared == null
+                    ? new PreparedBodies(List.of(), null)
+                    : PreparedBodies.read(
+                            prepared, epoch.core().store(), epoch.core().reader());
+            PendingOutcome outcome = epoch.state(Publishing.class)
+                    .complete(new BranchCompletion(branch, commit, bodies.bodies(), heuristic));
+            deleteIfRejected(outcome, bodies.upload(), epoch);
+            return outcome.await();
+        });
+    }
+
+    @Override
+    public CommitOutcome forgetHeuristic(Xid xid) {
+        return guarded(
+                epoch -> epoch.state(Publishing.class).forget(BranchId.of(xid)).await());
     }
 
     private static @Nullable BranchState branch(VpnEpoch epoch, BranchId branch) {
@@ -223,7 +231,7 @@ final class EngineVpn implements MessageVpn {
     @Override
     public List<Xid> preparedBranches() {
         return scope.core().atBoundary(state -> {
-            List<Xid> branches = new ArrayList<>();
+            List<Xid> branches = new ArrayList<>(state.heuristics().keySet());
             state.branches().forEach(branch -> branches.add(branch.branch()));
             return branches;
         });

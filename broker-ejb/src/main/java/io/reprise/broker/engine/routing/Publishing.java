@@ -76,7 +76,12 @@ public final class Publishing {
         return new PublishTally(core.counters(), core.listener(), client, messages.size());
     }
 
-    public PendingOutcome decide(BranchId branch, boolean commit, List<BranchBody> bodies) {
-        return core.offer(new DecideOperation(branch, commit, bodies, branches, core.timeoutMillis()));
+    PendingOutcome complete(BranchCompletion completion) {
+        return core.decide(
+                completion.entryBytes(), (operation, draft) -> branches.decide(completion, operation, draft));
+    }
+
+    PendingOutcome forget(BranchId branch) {
+        return core.decide(256, (operation, draft) -> branches.forget(branch, operation, draft));
     }
 }

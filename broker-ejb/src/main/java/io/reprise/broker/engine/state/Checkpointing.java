@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.log.EntryCodec;
+import io.reprise.broker.engine.log.HeuristicCodec;
 import io.reprise.broker.engine.state.UnitKey.BlockKey;
 import io.reprise.broker.engine.state.UnitKey.BranchKey;
 import io.reprise.broker.engine.state.UnitKey.ChunkKey;
@@ -11,6 +12,7 @@ import io.reprise.broker.engine.state.UnitKey.PublisherKey;
 import io.reprise.broker.engine.state.UnitKey.TotalKey;
 import io.reprise.broker.engine.store.CheckpointBatch;
 import io.reprise.broker.engine.store.CheckpointBatch.DroppedBacklog;
+import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.store.BacklogRow;
 import io.reprise.broker.model.store.Checkpoint;
@@ -193,6 +195,8 @@ public final class Checkpointing {
 
     private void copyBranch(BranchId id, List<Object> upserts, List<Object> deletes) {
         BranchState branch = state.branch(id);
+        TransactionView heuristic = state.heuristics().get(id);
+        byte[] outcome = heuristic == null ? new byte[0] : HeuristicCodec.encode(heuristic);
         PreparedBranch row = new PreparedBranch(
                 vpn,
                 id.getFormatId(),
@@ -200,8 +204,8 @@ public final class Checkpointing {
                 id.getBranchQualifier(),
                 state.lastCommitNo(),
                 branch == null ? 0 : branch.prepareCommitNo(),
-                branch == null ? new byte[0] : EntryCodec.encodeWork(branch.work()));
-        (branch == null ? deletes : upserts).add(row);
+                branch == null ? outcome : EntryCodec.encodeWork(branch.work()));
+        (branch == null && heuristic == null ? deletes : upserts).add(row);
     }
 
     private void copyBlock(BlockKey key, List<Object> upserts, List<Object> deletes) {

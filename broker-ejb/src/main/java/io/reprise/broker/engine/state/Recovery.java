@@ -3,6 +3,7 @@ package io.reprise.broker.engine.state;
 import io.reprise.broker.engine.log.Effect.Trimmed;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
+import io.reprise.broker.engine.log.HeuristicCodec;
 import io.reprise.broker.engine.store.CheckpointHeader;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
@@ -164,6 +165,8 @@ public final class Recovery {
             state.loadPublisher(
                     publisher.publisherId(),
                     PublisherWindow.load(publisher.highest(), publisher.window(), publisher.asOf()));
+        } else if (row instanceof PreparedBranch branch && branch.prepareCommitNo() == 0) {
+            state.addHeuristic(HeuristicCodec.decode(branch.content()));
         } else if (row instanceof PreparedBranch branch) {
             branches.add(new BranchState(
                     new BranchId(branch.formatId(), branch.gtrid(), branch.bqual()),

@@ -4,7 +4,9 @@ import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Alias;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.BranchDecided;
+import io.reprise.broker.engine.log.Effect.BranchForgotten;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
+import io.reprise.broker.engine.log.Effect.BranchResolved;
 import io.reprise.broker.engine.log.Effect.EndpointCreated;
 import io.reprise.broker.engine.log.Effect.EndpointDeleted;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
@@ -18,10 +20,12 @@ import io.reprise.broker.engine.state.UnitKey.BranchKey;
 import io.reprise.broker.engine.state.UnitKey.DeletedEndpointKey;
 import io.reprise.broker.engine.state.UnitKey.PublisherKey;
 import io.reprise.broker.engine.state.UnitKey.TotalKey;
+import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.replay.ReplayState;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +49,7 @@ public final class VpnState {
 
     private final Map<String, PublisherWindow> publishers = new HashMap<>();
     private final Branches branches = new Branches(endpoints);
+    private final Map<BranchId, TransactionView> heuristics = new HashMap<>();
     private final SpoolTotals totals = new SpoolTotals();
     private final LogTotals log = new LogTotals();
     private final References references = new References();
@@ -117,6 +122,12 @@ public final class VpnState {
             }
         } else if (effect instanceof BranchDecided decided) {
             decide(decided.branch(), commitNo);
+        } else if (effect instanceof BranchResolved resolved) {
+            addHeuristic(resolved.outcome());
+            dirty.mark(new BranchKey(resolved.outcome().xid()), commitNo);
+        } else if (effect instanceof BranchForgotten forgotten) {
+            heuristics.remove(forgotten.branch());
+            dirty.mark(new BranchKey(forgotten.branch()), commitNo);
         } else if (effect instanceof EndpointCreated created) {
             createEndpoint(created.endpointId(), commitNo);
         } else if (effect instanceof EndpointDeleted deleted) {
@@ -296,6 +307,15 @@ public final class VpnState {
 
     public Collection<BranchState> branches() {
         return branches.all();
+    }
+
+    /** Returns the heuristic outcomes that have not been forgotten. */
+    public Map<BranchId, TransactionView> heuristics() {
+        return Collections.unmodifiableMap(heuristics);
+    }
+
+    void addHeuristic(TransactionView outcome) {
+        heuristics.put(outcome.xid(), outcome);
     }
 
     /** Whether a prepared branch acknowledges this message. */

@@ -2,8 +2,10 @@ package io.reprise.broker.engine.store;
 
 import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.model.store.LogEntry;
+import io.reprise.broker.model.store.VpnTakeover;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,14 @@ final class JpaVpnStore implements VpnStore {
     @Override
     public long openingCommitNo() {
         return opening.commitNo();
+    }
+
+    @Override
+    public String nodeOf(long epoch) {
+        return sessions.call(
+                        session -> Optional.ofNullable(session.get(VpnTakeover.class, new VpnTakeover.Key(vpn, epoch))))
+                .map(VpnTakeover::node)
+                .orElse("");
     }
 
     @Override

@@ -20,6 +20,9 @@ public interface VpnStore extends AutoCloseable {
     /** The commit number of the opening entry that this takeover wrote; the first append is one above it. */
     long openingCommitNo();
 
+    /** Returns the node that owned the VPN in an epoch, or an empty string if that is unknown. Any thread. */
+    String nodeOf(long epoch);
+
     /** The largest {@code head} + {@code body} that one row may have, from {@code max_allowed_packet}, bytes [LOG.md L3]. */
     long maxRowBytes();
 

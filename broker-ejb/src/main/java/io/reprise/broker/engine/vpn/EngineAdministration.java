@@ -9,6 +9,7 @@ import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.metrics.ReplayLogFigures;
 import io.reprise.broker.engine.replay.CallerReplays;
 import io.reprise.broker.engine.routing.EngineEndpoints;
+import io.reprise.broker.engine.routing.EngineTransactions;
 import io.reprise.broker.engine.state.VpnFigures;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
@@ -20,6 +21,7 @@ import io.reprise.broker.model.management.FlowView;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.ReplayLogView;
+import io.reprise.broker.model.management.Transactions;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnStatistics;
@@ -74,6 +76,11 @@ final class EngineAdministration extends EngineEndpoints implements VpnAdministr
     @Override
     public EndpointMessages messages(EndpointKind kind, String name) {
         return scope.host().instance(Redelivery.class).messages(scope.caller(), kind, name);
+    }
+
+    @Override
+    public Transactions transactions() {
+        return new EngineTransactions(scope);
     }
 
     @Override

@@ -81,6 +81,9 @@ final class VpnDeletion {
         if (!state.branches().isEmpty()) {
             left.add(state.branches().size() + " prepared branches");
         }
+        if (!state.heuristics().isEmpty()) {
+            left.add(state.heuristics().size() + " heuristic outcomes");
+        }
         if (!left.isEmpty()) {
             throw BrokerException.refused(
                     ErrorCode.NOT_ALLOWED,

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.commit.CommitListener;
 import io.reprise.broker.engine.log.Alias;
+import io.reprise.broker.engine.log.Effect.BranchResolved;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
@@ -11,6 +12,7 @@ import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.management.EventCode;
 import io.reprise.broker.model.management.Events;
+import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.replay.ReplayFailure;
 import java.util.Map;
 import java.util.TreeMap;
@@ -77,6 +79,13 @@ final class VpnEvents implements CommitListener {
                 logTrimmed(trimmed, head.lastTimeMillis());
             } else if (effect instanceof ReplayStarted started) {
                 replayStarted(started, endpoints.apply(started.endpointId()));
+            } else if (effect instanceof BranchResolved resolved) {
+                TransactionView branch = resolved.outcome();
+                tell(
+                        EventCode.BRANCH_RESOLVED,
+                        1,
+                        "branch " + branch.xid() + " of node '" + branch.node() + "' is "
+                                + branch.state().text());
             } else if (effect instanceof ReplayEnded ended) {
                 replayEnded(ended, endpoints.apply(ended.endpointId()));
             }

@@ -1,7 +1,9 @@
 package io.reprise.broker.engine.log;
 
 import io.reprise.broker.engine.log.Effect.BranchDecided;
+import io.reprise.broker.engine.log.Effect.BranchForgotten;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
+import io.reprise.broker.engine.log.Effect.BranchResolved;
 import io.reprise.broker.engine.log.Effect.Counted;
 import io.reprise.broker.engine.log.Effect.Delayed;
 import io.reprise.broker.engine.log.Effect.EndpointCreated;
@@ -17,6 +19,8 @@ import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.Effect.Trimmed;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.live.SubjectPosition;
+import io.reprise.broker.model.management.TransactionState;
+import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.publish.BranchId;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -168,6 +172,11 @@ final class Heads {
                 Arbitraries.just(new Quiesced()),
                 publishers().map(publisher -> publisher),
                 Combinators.combine(branches(), works()).as(BranchPrepared::new),
+                Combinators.combine(branches(), Arbitraries.of(true, false))
+                        .as((xid, committed) -> new BranchResolved(
+                                new TransactionView(xid, TransactionState.IN_DOUBT, "node", 1_000, 2, 3)
+                                        .resolved(committed))),
+                branches().map(BranchForgotten::new),
                 Combinators.combine(branches(), Arbitraries.of(true, false)).as(BranchDecided::new),
                 numbers().map(EndpointCreated::new),
                 numbers().map(EndpointDeleted::new),

@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -112,6 +113,13 @@ public final class InMemoryVpnStore implements VpnStore {
         }
     }
 
+    /** Flips one bit in the head of an entry. A second call restores it. */
+    public void flipHeadBit(long commitNo) {
+        synchronized (rows) {
+            Objects.requireNonNull(rows.log.get(commitNo)).head()[1] ^= 1;
+        }
+    }
+
     /** Every entry there is, in order. */
     public List<LogEntry> log() {
         synchronized (rows) {
@@ -157,6 +165,11 @@ public final class InMemoryVpnStore implements VpnStore {
     @Override
     public long openingCommitNo() {
         return openingCommitNo;
+    }
+
+    @Override
+    public String nodeOf(long owned) {
+        return "node-" + owned;
     }
 
     @Override

@@ -5,12 +5,10 @@ import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.routing.Publishing;
 import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
@@ -82,12 +80,12 @@ class L3CommitterTest {
 
     @Test
     void l3_aFaultInDecidingFailsTheBatchAndTheNextGoesOn() {
-        BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {1});
-        broker.vpn.prepare(branch, WorkUnit.publishing(message("q", "x"))).orThrow();
         Delivery delivery = broker.publishAndReceive(broker.consume("q"), "q", "again");
         ScriptedStore.Gate gate = broker.holdCommitter();
         PendingOutcome before = broker.vpn.submit(WorkUnit.acknowledging(delivery));
-        PendingOutcome fault = broker.life.tenure().state(Publishing.class).decide(branch, true, List.of());
+        PendingOutcome fault = broker.core().write(draft -> {
+            throw new IllegalStateException("fault");
+        });
         PendingOutcome after = broker.vpn.submit(WorkUnit.publishing(message("q", "after")));
         gate.open();
 

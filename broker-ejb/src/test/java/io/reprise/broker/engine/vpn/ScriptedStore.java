@@ -151,6 +151,11 @@ final class ScriptedStore implements VpnStore {
     }
 
     @Override
+    public String nodeOf(long epoch) {
+        return rows.nodeOf(epoch);
+    }
+
+    @Override
     public long maxRowBytes() {
         return rows.maxRowBytes();
     }

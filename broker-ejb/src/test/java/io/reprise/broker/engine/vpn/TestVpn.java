@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.duty.Checkpointer;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.live.LiveStore;
+import io.reprise.broker.engine.log.CommitBlock;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.routing.Publishing;
@@ -47,6 +49,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -360,6 +363,15 @@ final class TestVpn implements AutoCloseable {
                 .filter(entry -> entry.commitNo() >= commitNo)
                 .map(entry -> EntryCodec.decode(entry.head()))
                 .toList();
+    }
+
+    /** Fills the current index block and writes a checkpoint, so that recovery applies none of the entries so far. */
+    void checkpointWholeLog() {
+        long last = CommitBlock.lastWith(lastCommitNo());
+        while (lastCommitNo() <= last) {
+            publish("unrouted", "filler").orThrow();
+        }
+        new Checkpointer(core(), new AtomicLong()).runOnce();
     }
 
     long lastCommitNo() {

@@ -220,6 +220,20 @@ public enum ErrorCode {
             409,
             Retry.NO,
             "A transaction branch with this XID already exists."),
+    XA_HEURISTIC_COMMIT(
+            "xa-heuristic-commit",
+            ErrorKind.XA,
+            SempStatus.NOT_ALLOWED,
+            409,
+            Retry.NO,
+            "An administrator has already committed the branch."),
+    XA_HEURISTIC_ROLLBACK(
+            "xa-heuristic-rollback",
+            ErrorKind.XA,
+            SempStatus.NOT_ALLOWED,
+            409,
+            Retry.NO,
+            "An administrator has already rolled back the branch."),
     DELIVERY_LOST(
             "delivery-lost",
             ErrorKind.XA,

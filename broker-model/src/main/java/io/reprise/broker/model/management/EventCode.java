@@ -14,7 +14,8 @@ public enum EventCode {
     REPLAY_COMPLETED("All replayed messages were acknowledged or otherwise removed from the endpoint."),
     REPLAY_FAILED("A replay failed or was cancelled, and the unacknowledged backlog was restored."),
     ACTIVATION_PAUSED("An activation paused, after failures or by an administrator."),
-    ACTIVATION_RESUMED("A paused activation resumed.");
+    ACTIVATION_RESUMED("A paused activation resumed."),
+    BRANCH_RESOLVED("An administrator committed or rolled back an XA branch that was in doubt.");
 
     private final String text;
 

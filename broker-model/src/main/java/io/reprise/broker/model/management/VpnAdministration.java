@@ -54,6 +54,11 @@ public interface VpnAdministration extends VpnEndpoints, ReplayLogAdministration
     /** The replays of the VPN's endpoints. */
     Replays replays();
 
+    /** Returns the VPN's prepared XA branches. */
+    default Transactions transactions() {
+        throw new UnsupportedOperationException("transactions");
+    }
+
     /**
      * The flows bound to an endpoint, in the order in which they were; at once, also while the database is away.
      *

@@ -1,5 +1,7 @@
 package io.reprise.broker.model.publish;
 
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import java.util.Arrays;
 import java.util.HexFormat;
 import javax.transaction.xa.Xid;
@@ -20,6 +22,34 @@ public final class BranchId implements Xid {
         return xid instanceof BranchId own
                 ? own
                 : new BranchId(xid.getFormatId(), xid.getGlobalTransactionId(), xid.getBranchQualifier());
+    }
+
+    /**
+     * Parses the format of {@link #toString}.
+     *
+     * @throws BrokerException {@code INVALID_PARAMETER} if the text is malformed
+     */
+    public static BranchId parse(String text) {
+        String[] parts = text.split(":", -1);
+        if (parts.length != 3) {
+            throw malformed(text);
+        }
+        try {
+            return new BranchId(
+                    Integer.parseInt(parts[0]),
+                    HexFormat.of().parseHex(parts[1]),
+                    HexFormat.of().parseHex(parts[2]));
+        } catch (IllegalArgumentException e) {
+            throw malformed(text);
+        }
+    }
+
+    private static BrokerException malformed(String text) {
+        return BrokerException.refused(
+                ErrorCode.INVALID_PARAMETER,
+                "xid",
+                "'" + text + "'",
+                "a decimal format id, a hexadecimal global id and a hexadecimal qualifier, as in 131077:0a1b:01");
     }
 
     @Override

@@ -70,7 +70,7 @@ public class PreparedBranch {
         return asOf;
     }
 
-    /** The entry that prepared it. */
+    /** The entry that prepared it, or 0 if the row holds a heuristic outcome. */
     public long prepareCommitNo() {
         return prepareCommitNo;
     }

@@ -8,6 +8,7 @@ import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.message.Message;
@@ -86,7 +87,17 @@ public interface MessageVpn {
     /** Rolls a prepared branch back: its messages are nowhere, its deliveries return counted. Outcomes as for commit. */
     CommitOutcome rollbackPrepared(Xid xid);
 
-    /** The branches prepared and undecided, also those of an earlier life. */
+    /**
+     * Discards a heuristic outcome. Until then, commit and rollback are rejected with {@code XA_HEURISTIC_COMMIT} or
+     * {@code XA_HEURISTIC_ROLLBACK}.
+     *
+     * @return stored; rejected with {@code XA_UNKNOWN_BRANCH} if the branch has no such outcome; unknown
+     */
+    default CommitOutcome forgetHeuristic(Xid xid) {
+        return new CommitOutcome.Rejected(ErrorCode.XA_UNKNOWN_BRANCH, "Branch " + xid + " has no heuristic outcome");
+    }
+
+    /** Returns the branches that are in doubt or have a heuristic outcome, including those from before a restart. */
     List<Xid> preparedBranches();
 
     /**

@@ -19,7 +19,7 @@ import javax.transaction.xa.Xid;
 /**
  * Turns what a transaction manager asks into an operation of the engine, and the engine's outcome into what XA allows to say [LOG.md
  * L25]: before the second phase a definite no is {@code XA_RBROLLBACK} and not knowing {@code XAER_RMFAIL}; in the second phase only
- * {@code XAER_RMFAIL}, so that recovery tries again, or success. A branch that the engine has never heard of, or not any more, is
+ * {@code XAER_RMFAIL}, so that recovery tries again, a heuristic outcome, or success. A branch that the engine has never heard of, or not any more, is
  * {@code XAER_NOTA}: Narayana's recovery takes it for done, which with a durable prepare it is.
  */
 final class BranchDecision {
@@ -76,6 +76,7 @@ final class BranchDecision {
         boolean triedBefore = branch.commitTried();
         CommitOutcome outcome = ask(vpn -> vpn.commitPrepared(xid));
         LOG.log(Level.DEBUG, "branch {0} commit: {1}", branch.id(), outcome);
+        settleIfHeuristic(branch, outcome);
         if (outcome instanceof Stored || (isUnknownBranch(outcome) && triedBefore)) {
             branch.settle(BranchState.COMMITTED);
         } else if (isUnknownBranch(outcome)) {
@@ -104,8 +105,22 @@ final class BranchDecision {
         return ask(vpn -> vpn.rollbackPrepared(xid));
     }
 
+    CommitOutcome forget(Xid xid) {
+        return ask(vpn -> vpn.forgetHeuristic(xid));
+    }
+
+    private static void settleIfHeuristic(Branch branch, CommitOutcome outcome) throws XAException {
+        XAException heuristic = XaFailure.heuristic(branch.id(), outcome);
+        if (heuristic != null) {
+            branch.settle(
+                    heuristic.errorCode == XAException.XA_HEURCOM ? BranchState.COMMITTED : BranchState.ROLLED_BACK);
+            throw heuristic;
+        }
+    }
+
     private void rollbackPrepared(Branch branch, Xid xid) throws XAException {
         CommitOutcome outcome = ask(vpn -> vpn.rollbackPrepared(xid));
+        settleIfHeuristic(branch, outcome);
         if (outcome instanceof Stored) {
             branch.settle(BranchState.ROLLED_BACK);
         } else if (isUnknownBranch(outcome)) {
@@ -120,6 +135,7 @@ final class BranchDecision {
     /** If it was prepared after all and this fails, recovery finds it as one without a decision and rolls it back. */
     private void rollbackPerhapsPrepared(Branch branch, Xid xid) throws XAException {
         CommitOutcome outcome = ask(vpn -> vpn.rollbackPrepared(xid));
+        settleIfHeuristic(branch, outcome);
         if (outcome instanceof Stored) {
             branch.settle(BranchState.ROLLED_BACK);
         } else if (isUnknownBranch(outcome)) {

@@ -69,13 +69,30 @@ final class RecoveredBranches {
         decide(xid, "rollback", BranchDecision::rollback, BranchDecision::rollbackRecovered);
     }
 
+    /** Succeeds if no VPN has a heuristic outcome for the branch afterwards. */
+    void forget(Xid xid) throws XAException {
+        for (VpnAccess vpn : vpns()) {
+            CommitOutcome outcome = new BranchDecision(vpn).forget(xid);
+            if (outcome instanceof Stored) {
+                return;
+            }
+            if (!isUnknown(outcome)) {
+                throw XaFailure.of(XAException.XAER_RMFAIL, BranchName.of(vpn.name(), xid), outcome);
+            }
+        }
+    }
+
+    private List<VpnAccess> vpns() throws XAException {
+        List<VpnAccess> vpns = new ArrayList<>(List.of(home));
+        vpns.addAll(others());
+        return vpns;
+    }
+
     /** {@code XAER_NOTA} only if no VPN has it. */
     private void decide(Xid xid, String what, OfLive ofLive, BiFunction<BranchDecision, Xid, CommitOutcome> ofEarlier)
             throws XAException {
         XAException refusal = null;
-        List<VpnAccess> vpns = new ArrayList<>(List.of(home));
-        vpns.addAll(others());
-        for (VpnAccess vpn : vpns) {
+        for (VpnAccess vpn : vpns()) {
             BranchDecision decision = new BranchDecision(vpn);
             Branch live = live(vpn, xid);
             if (live != null) {
@@ -86,6 +103,10 @@ final class RecoveredBranches {
             if (outcome instanceof Stored) {
                 LOG.log(Level.INFO, "recovered branch {0} {1}: {2}", BranchName.of(vpn.name(), xid), what, outcome);
                 return;
+            }
+            XAException heuristic = XaFailure.heuristic(BranchName.of(vpn.name(), xid), outcome);
+            if (heuristic != null) {
+                throw heuristic;
             }
             refusal = worse(refusal, vpn, xid, outcome);
         }

@@ -96,9 +96,10 @@ public final class VpnXaResource implements XAResource {
         }
     }
 
-    /** The engine keeps no heuristic outcome. */
     @Override
-    public void forget(Xid xid) {}
+    public void forget(Xid xid) throws XAException {
+        earlier().forget(xid);
+    }
 
     /** All of them with the first call of a scan; a scan is not more than that. */
     @Override

@@ -4,6 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.publish.CommitOutcome;
 import java.io.Serial;
 import javax.transaction.xa.XAException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The one exception that an XAResource may throw, with a cause that says what happened: Narayana takes a RuntimeException out of a
@@ -27,6 +28,18 @@ final class XaFailure {
             result.initCause(new BrokerException(rejected.code(), rejected.text()));
         }
         return result;
+    }
+
+    /** Returns the exception that reports an administrator's decision, or null if the outcome is not heuristic. */
+    static @Nullable XAException heuristic(BranchName id, CommitOutcome outcome) {
+        if (!(outcome instanceof CommitOutcome.Rejected rejected)) {
+            return null;
+        }
+        return switch (rejected.code()) {
+            case XA_HEURISTIC_COMMIT -> of(XAException.XA_HEURCOM, id, outcome);
+            case XA_HEURISTIC_ROLLBACK -> of(XAException.XA_HEURRB, id, outcome);
+            default -> null;
+        };
     }
 
     /** Said again at each of recovery's scans: no stack trace, whose place is always the same. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.Transactions;
+import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.ra.fake.FixedAccess;
 import io.reprise.broker.ra.fake.ObservedBroker;
@@ -17,6 +19,8 @@ import javax.transaction.xa.Xid;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The server recovers by a connection factory, which is one VPN's, what beans have done in all of them. */
 class RecoveryOfAllVpnsTest {
@@ -137,5 +141,33 @@ class RecoveryOfAllVpnsTest {
         assertThatThrownBy(call)
                 .isInstanceOfSatisfying(
                         XAException.class, e -> assertThat(e.errorCode).isEqualTo(code));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void reportsAHeuristicOutcomeUntilItIsForgotten(boolean commit, boolean afterRestart) throws Exception {
+        Xid xid = Xids.of("2");
+        if (afterRestart) {
+            prepareOfAnEarlierLife(orders, "2");
+        } else {
+            work();
+            bean.prepare(xid);
+        }
+        Transactions transactions = broker.administration("orders").transactions();
+
+        if (commit) {
+            transactions.commit(BranchId.of(xid));
+        } else {
+            transactions.rollback(BranchId.of(xid));
+        }
+
+        int expected = commit ? XAException.XA_HEURCOM : XAException.XA_HEURRB;
+        assertThat(factory.recover(XAResource.TMSTARTRSCAN)).hasSize(1);
+        assertXaError(expected, () -> factory.commit(xid, false));
+        assertXaError(expected, () -> factory.rollback(xid));
+        assertThat(registry.size()).isZero();
+        factory.forget(xid);
+        assertThat(factory.recover(XAResource.TMSTARTRSCAN)).isEmpty();
+        assertXaError(XAException.XAER_NOTA, () -> factory.commit(xid, false));
     }
 }

@@ -32,6 +32,7 @@ import io.reprise.broker.web.management.spool.Subscriptions;
 import io.reprise.broker.web.management.vpn.AlarmResource;
 import io.reprise.broker.web.management.vpn.ConfigVpns;
 import io.reprise.broker.web.management.vpn.MonitorVpns;
+import io.reprise.broker.web.management.vpn.TransactionResource;
 import io.reprise.broker.web.messaging.DestinationPath;
 import io.reprise.broker.web.messaging.PublishResource;
 import io.reprise.broker.web.openapi.OpenApiResource;
@@ -78,6 +79,7 @@ public final class RepriseApplication extends Application {
                 new Snapshots(source),
                 new AlarmResource(source),
                 new ClientResource(source),
+                new TransactionResource(source, clock),
                 new FlowResource(source),
                 new RejectionResource(source),
                 new NotBuilt(),

@@ -21,6 +21,7 @@ import io.reprise.broker.web.management.replay.ReplayLogCall;
 import io.reprise.broker.web.management.vpn.AlarmResource;
 import io.reprise.broker.web.management.vpn.ConfigVpns;
 import io.reprise.broker.web.management.vpn.MonitorVpns;
+import io.reprise.broker.web.management.vpn.TransactionResource;
 import io.reprise.broker.web.semp.Columns;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -78,6 +79,7 @@ public final class ManagedObjects {
         objects.put("MonitorMsgVpnSnapshot", figures(SnapshotListing.columns(true)));
         objects.put("MonitorMsgVpnAlarm", figures(AlarmResource.COLUMNS));
         objects.put("MonitorMsgVpnClient", figures(ClientResource.COLUMNS));
+        objects.put("MonitorMsgVpnTransaction", figures(TransactionResource.COLUMNS));
         objects.put("MonitorMsgVpnRejection", figures(RejectionResource.COLUMNS));
         return objects;
     }

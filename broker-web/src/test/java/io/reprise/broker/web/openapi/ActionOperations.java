@@ -82,6 +82,10 @@ final class ActionOperations {
                                 ErrorCode.NOT_ALLOWED,
                                 ErrorCode.QUEUE_QUOTA_EXCEEDED,
                                 ErrorCode.VPN_QUOTA_EXCEEDED),
+                Description.of("TransactionResource.act", "Applies the {action} action to a prepared XA branch.")
+                        .words("action", "commit", "rollback", "forget")
+                        .takes("Nothing", EMPTY)
+                        .refuses(ErrorCode.NOT_ALLOWED),
                 Description.of("Snapshots.delete", "Deletes the snapshot of a subject.")
                         .takes("Nothing", EMPTY)
                         .refuses(ErrorCode.INVALID_TOPIC),

@@ -268,6 +268,10 @@ final class ManagementOperations {
                         .list("MonitorMsgVpnClient"),
                 Description.of("ClientResource.read", "A client's statistics on this server.")
                         .object("MonitorMsgVpnClient"),
+                Description.of("TransactionResource.list", "XA branches that are in doubt or have a heuristic outcome.")
+                        .list("MonitorMsgVpnTransaction"),
+                Description.of("TransactionResource.read", "A prepared XA branch.")
+                        .object("MonitorMsgVpnTransaction"),
                 Description.of("FlowResource.list", "Lists the flows of a {endpoint} in bind order.")
                         .list("MonitorMsgVpn{Endpoint}TxFlow"),
                 Description.of("FlowResource.read", "A flow bound to a {endpoint}.")

@@ -51,6 +51,8 @@ class ErrorTableTest {
             Map.entry(ErrorCode.XA_DUPLICATE_BRANCH, MESSAGING),
             Map.entry(ErrorCode.DELIVERY_LOST, MESSAGING),
             Map.entry(ErrorCode.XA_PROTOCOL, MESSAGING),
+            Map.entry(ErrorCode.XA_HEURISTIC_COMMIT, MESSAGING),
+            Map.entry(ErrorCode.XA_HEURISTIC_ROLLBACK, MESSAGING),
             Map.entry(
                     ErrorCode.REPLAY_TEMPORARY_ENDPOINT,
                     "takes an application that holds a temporary queue; the engine's tests have one"),

@@ -43,6 +43,7 @@ public final class MonitorVpns {
             "replayLogs",
             "snapshots",
             "clients",
+            "transactions",
             "activations",
             "restDeliveryPoints",
             "aclProfiles",

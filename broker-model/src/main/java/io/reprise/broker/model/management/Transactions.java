@@ -1,0 +1,25 @@
+package io.reprise.broker.model.management;
+
+import io.reprise.broker.model.publish.BranchId;
+import java.util.List;
+
+/**
+ * Administers the prepared XA branches of a VPN. Thread-safe. A change is durable when its call returns. Methods throw a
+ * {@code BrokerException} with {@code NOT_FOUND} for an unknown branch, and {@code NOT_ALLOWED} for one in the wrong state.
+ */
+public interface Transactions {
+
+    /** Returns the branches that are in doubt or have a heuristic outcome. */
+    List<TransactionView> list();
+
+    TransactionView get(BranchId xid);
+
+    /** Commits a branch that is in doubt. The outcome is reported as heuristic until the branch is forgotten. */
+    void commit(BranchId xid);
+
+    /** Rolls back a branch that is in doubt. The outcome is reported as heuristic until the branch is forgotten. */
+    void rollback(BranchId xid);
+
+    /** Discards a heuristic outcome. */
+    void forget(BranchId xid);
+}

@@ -1,0 +1,118 @@
+package io.reprise.broker.web.management.vpn;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.TransactionView;
+import io.reprise.broker.model.management.Transactions;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.management.ActionBody;
+import io.reprise.broker.web.management.LateRows;
+import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.Columns;
+import io.reprise.broker.web.semp.ListQuery;
+import io.reprise.broker.web.semp.ObjectQuery;
+import io.reprise.broker.web.semp.Row;
+import io.reprise.broker.web.semp.SempAnswers;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.io.InputStream;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Lists a VPN's prepared XA branches, and lets an administrator resolve them. */
+@Path("SEMP/v2")
+@Produces(MediaType.APPLICATION_JSON)
+public final class TransactionResource {
+    public static final Columns COLUMNS = Columns.none()
+            .and(VpnCall.VPN_NAME, String.class)
+            .and("xid", String.class)
+            .and("state", String.class)
+            .and("node", String.class)
+            .and("preparedTime", Long.class)
+            .and("ageSeconds", Long.class)
+            .and("publishedMsgCount", Long.class)
+            .and("consumedMsgCount", Long.class);
+
+    private final BrokerSource source;
+    private final InstantSource clock;
+
+    public TransactionResource(BrokerSource source, InstantSource clock) {
+        this.source = source;
+        this.clock = clock;
+    }
+
+    @GET
+    @Path("monitor/msgVpns/{vpn}/transactions")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response list(@BeanParam VpnCall call) {
+        return ListQuery.answer(
+                call.semp(),
+                new LateRows(
+                        COLUMNS,
+                        () -> transactions(call).list().stream()
+                                .map(branch -> row(call, branch))
+                                .toList()));
+    }
+
+    @GET
+    @Path("monitor/msgVpns/{vpn}/transactions/{xid}")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response read(@BeanParam VpnCall call, @PathParam("xid") String xid) {
+        ObjectQuery query = ObjectQuery.read(call.semp(), COLUMNS);
+        return query.answer(row(call, transactions(call).get(BranchId.parse(xid))))
+                .build();
+    }
+
+    @PUT
+    @Path("action/msgVpns/{vpn}/transactions/{xid}/{action}")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @RolesAllowed(Roles.ADMIN)
+    public Response act(
+            @BeanParam VpnCall call,
+            @PathParam("xid") String xid,
+            @PathParam("action") String action,
+            InputStream json) {
+        ActionBody.requireEmpty(call.semp(), json);
+        BranchId branch = BranchId.parse(xid);
+        switch (action) {
+            case "commit" -> transactions(call).commit(branch);
+            case "rollback" -> transactions(call).rollback(branch);
+            case "forget" -> transactions(call).forget(branch);
+            default ->
+                throw BrokerException.refused(
+                        ErrorCode.INVALID_PARAMETER, "action", "'" + action + "'", "commit, rollback, forget");
+        }
+        return SempAnswers.done(call.semp());
+    }
+
+    private Transactions transactions(VpnCall call) {
+        return source.broker().administration(call.vpn()).transactions();
+    }
+
+    private Row row(VpnCall call, TransactionView branch) {
+        String xid = branch.xid().toString();
+        long preparedMillis = branch.preparedTimeMillis();
+        Map<String, Object> attributes = new LinkedHashMap<>();
+        attributes.put(VpnCall.VPN_NAME, call.vpn());
+        attributes.put("xid", xid);
+        attributes.put("state", branch.state().text());
+        attributes.put("node", branch.node());
+        attributes.put("preparedTime", preparedMillis / 1_000);
+        attributes.put("ageSeconds", preparedMillis == 0 ? 0 : Math.max(0, clock.millis() - preparedMillis) / 1_000);
+        attributes.put("publishedMsgCount", (long) branch.publishedMsgs());
+        attributes.put("consumedMsgCount", (long) branch.consumedMsgs());
+        return new Row(xid, attributes, call.links(List.of(), "monitor", "transactions", xid));
+    }
+}
