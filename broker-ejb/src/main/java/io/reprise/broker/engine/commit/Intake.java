@@ -24,6 +24,7 @@ public final class Intake {
 
     private final AtomicInteger queued = new AtomicInteger();
     private final Room room;
+    private final OperationTimeouts timeouts;
     private final PresentedMarks marks;
     private volatile @Nullable Thread committer;
     /** It parks, and does not know of a mark that will be due. */
@@ -37,7 +38,8 @@ public final class Intake {
      * @param promotionKib how much may wait to be promoted
      * @param marks what forces an entry when it has waited long enough
      */
-    Intake(int totalKib, int promotionKib, PresentedMarks marks) {
+    Intake(int totalKib, int promotionKib, PresentedMarks marks, OperationTimeouts timeouts) {
+        this.timeouts = timeouts;
         this.promotions = new PromotionLane(promotionKib);
         this.marks = marks;
         this.room = new Room(totalKib);
@@ -45,6 +47,7 @@ public final class Intake {
 
     /** Puts an operation in. A publish waits for room, at most {@code waitMillis}; past that it is rejected. */
     public void offer(Operation operation, long waitMillis) {
+        operation.timeWith(timeouts);
         if (!room.take(operation, waitMillis)) {
             operation.withdraw(new CommitOutcome.Rejected(
                     ErrorCode.BACK_PRESSURE,

@@ -2,6 +2,8 @@ package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -18,13 +20,14 @@ public abstract class Operation implements PendingOutcome {
     private final long timeoutNanos;
     private volatile @Nullable CommitOutcome outcome;
     private volatile @Nullable Thread waiter;
-    private @Nullable Listener listener;
+    private final List<Listener> listeners = new ArrayList<>(0);
+    private @Nullable OperationTimeouts timeouts;
     /** Until when it may wait for room in the replay log; the committer's. */
     private long waitsUntilNanos;
 
     private boolean waits;
 
-    private record Listener(Executor executor, Consumer<CommitOutcome> consumer) {}
+    private record Listener(Executor executor, Consumer<CommitOutcome> consumer, boolean timed) {}
 
     /**
      * @param timeoutMillis how long {@link #await} waits at most
@@ -97,18 +100,20 @@ public abstract class Operation implements PendingOutcome {
 
     private void finish(CommitOutcome how) {
         settled(how);
-        Listener told;
+        List<Listener> told;
         synchronized (this) {
             outcome = how;
-            told = listener;
+            told = List.copyOf(listeners);
+            listeners.clear();
+            if (timeouts != null && !told.isEmpty()) {
+                timeouts.forget(this);
+            }
         }
         Thread waiting = waiter;
         if (waiting != null) {
             LockSupport.unpark(waiting);
         }
-        if (told != null) {
-            tell(told, how);
-        }
+        told.forEach(listener -> tell(listener, how));
     }
 
     @Override
@@ -153,11 +158,40 @@ public abstract class Operation implements PendingOutcome {
 
     @Override
     public final void whenSettled(Executor executor, Consumer<CommitOutcome> consumer) {
-        Listener added = new Listener(executor, consumer);
+        listen(new Listener(executor, consumer, true));
+    }
+
+    @Override
+    public final void whenDecided(Executor executor, Consumer<CommitOutcome> consumer) {
+        listen(new Listener(executor, consumer, false));
+    }
+
+    /** Called before the operation is visible to other threads. */
+    final void timeWith(OperationTimeouts shared) {
+        timeouts = shared;
+    }
+
+    /** Withdraws the operation if it is still queued; otherwise reports an unknown outcome to the listeners with a time limit. */
+    final void timeOutListeners() {
+        CommitOutcome late = timedOut();
+        List<Listener> told;
+        synchronized (this) {
+            told = listeners.stream().filter(Listener::timed).toList();
+            listeners.removeIf(Listener::timed);
+        }
+        told.forEach(listener -> tell(listener, late));
+    }
+
+    private void listen(Listener added) {
         CommitOutcome done;
         synchronized (this) {
             done = outcome;
-            listener = added;
+            if (done == null) {
+                listeners.add(added);
+                if (added.timed() && timeouts != null) {
+                    timeouts.watch(this, timeoutNanos);
+                }
+            }
         }
         if (done != null) {
             tell(added, done);

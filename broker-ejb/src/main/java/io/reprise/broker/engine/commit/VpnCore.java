@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.commit;
 
+import io.reprise.broker.engine.deliver.DeliveryTokens;
+
 import io.reprise.broker.engine.deliver.DispatchContext;
 import io.reprise.broker.engine.deliver.DispatchTimer;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
@@ -95,10 +97,10 @@ public final class VpnCore {
         this.settings = settings;
         this.reader = new MessageReader(store, state.entries(), settings.cacheBytes());
         PresentedMarks marks = new PresentedMarks(settings.leastMarkAge(), settings.forcedMarkAge());
-        this.intake = new Intake(settings.intakeKib(), settings.promotionKib(), marks);
+        this.intake = new Intake(settings.intakeKib(), settings.promotionKib(), marks, new OperationTimeouts(timer));
         this.timer = timer;
         this.dispatch = new VpnDispatch(new DispatchContext(
-                store.vpn(), originBits, reader, settlements.apply(this), wakeUps, timer, replays, clock));
+                store.vpn(), originBits, reader, settlements.apply(this), wakeUps, timer, replays, clock, new DeliveryTokens()));
         directory.all().forEach(endpoint -> dispatch.load(endpoint, state.endpoint(endpoint.id()), state));
         this.overflow = new Overflow(dispatch);
         this.log = new LogRoom(state, directory);

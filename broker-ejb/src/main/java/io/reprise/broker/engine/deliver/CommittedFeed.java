@@ -4,6 +4,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.model.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -137,7 +138,8 @@ final class CommittedFeed {
                         .forEach(selecting::add);
             }
         });
-        selecting.forEach(flow -> flow.end(changed.label() + " was partitioned: no selectors on it"));
+        selecting.forEach(
+                flow -> flow.end(ErrorCode.NOT_SUPPORTED, changed.label() + " was partitioned: no selectors on it"));
     }
 
     // ---- replays [spec 2.4] ----

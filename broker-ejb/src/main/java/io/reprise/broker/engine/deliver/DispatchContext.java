@@ -14,6 +14,7 @@ import java.util.concurrent.Executor;
  * @param timer has waiting messages offered again when their time comes
  * @param replays keeps replays going
  * @param clock tells expiry and delays
+ * @param tokens finds deliveries for settlement
  */
 public record DispatchContext(
         String vpn,
@@ -23,4 +24,5 @@ public record DispatchContext(
         Executor wakeUps,
         DispatchTimer timer,
         ReplayLink replays,
-        InstantSource clock) {}
+        InstantSource clock,
+        DeliveryTokens tokens) {}

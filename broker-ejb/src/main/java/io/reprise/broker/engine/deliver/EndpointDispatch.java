@@ -142,7 +142,7 @@ public final class EndpointDispatch {
         synchronized (monitor) {
             ending = monitor.flows().end(code, reason);
         }
-        ending.forEach(flow -> flow.end(reason));
+        ending.forEach(flow -> flow.end(code, reason));
     }
 
     /** Waits until nothing is in flight, until the deadline; whether that came. Interrupts are kept for later. */

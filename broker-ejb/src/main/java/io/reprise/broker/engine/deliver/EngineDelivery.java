@@ -47,7 +47,8 @@ public final class EngineDelivery implements Delivery {
     }
 
     private final EngineSession session;
-    private final AckRef ref;
+    private final long token;
+private final AckRef ref;
     private final MessageSlot slot;
     private final ReplicationGroupMsgId groupMsgId;
     private final Message message;
@@ -81,7 +82,8 @@ public final class EngineDelivery implements Delivery {
             @Nullable Announcement mark) {
         this.mark = mark;
         this.session = session;
-        this.ref = ref;
+        this.token = session.context().tokens().next();
+this.ref = ref;
         this.slot = slot;
         this.groupMsgId = groupMsgId;
         this.message = message;
@@ -90,7 +92,9 @@ public final class EngineDelivery implements Delivery {
         this.deliveryCount = deliveryCount;
     }
 
-    @Override
+    @Override public long token() { return token; }
+
+@Override
     public Message message() {
         return message;
     }
@@ -251,7 +255,7 @@ public final class EngineDelivery implements Delivery {
         } else if (move(Settlement.SETTLING, Settlement.SETTLING_ELSE_RELEASE)) {
             session.returning(this);
         }
-        return PendingOutcome.of(new CommitOutcome.Stored(0, 0));
+        return PendingOutcome.done();
     }
 
     /** Whether its consumer wants no further attempt at it, whatever its policy. */
@@ -279,7 +283,7 @@ public final class EngineDelivery implements Delivery {
 
     /** Settled for good; whether this call did it. */
     public boolean settle() {
-        return settlement.getAndSet(Settlement.SETTLED) != Settlement.SETTLED;
+        Settlement before = settlement.getAndSet(Settlement.SETTLED); if (before == Settlement.SETTLING && !returned) { session.context().tokens().remove(token); } return before != Settlement.SETTLED;
     }
 
     public Settlement settlement() {

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.model.delivery.FlowEnd;
+
 import io.reprise.broker.engine.access.Revocable;
 import io.reprise.broker.engine.client.ClientTally;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
@@ -32,7 +34,7 @@ public abstract class EngineFlow implements Flow, Revocable {
     private final List<EngineSession> sessions = new CopyOnWriteArrayList<>();
     private volatile Policy policy;
     private volatile boolean closed;
-    private volatile String endReason = "";
+    private volatile Optional<FlowEnd> end = Optional.empty();
     private final AtomicBoolean left = new AtomicBoolean();
     // What follows is guarded by the dispatch.
     private int inFlight;
@@ -57,7 +59,7 @@ public abstract class EngineFlow implements Flow, Revocable {
             throw new BrokerException(
                     ErrorCode.NOT_ALLOWED,
                     "flow of '" + request.clientName() + "' on "
-                            + dispatch.config().label() + " is closed: " + endReason);
+                            + dispatch.config().label() + " is closed: " + endReason());
         }
         EngineSession session = new EngineSession(dispatch, this);
         sessions.add(session);
@@ -71,25 +73,28 @@ public abstract class EngineFlow implements Flow, Revocable {
 
     @Override
     public String endReason() {
-        return endReason;
-    }
+        return end.map(FlowEnd::reason).orElse(""); }
+
+@Override public Optional<FlowEnd> end() { return end; }
 
     @Override
     public void close() {
-        end("");
+        unbind(Optional.empty());
     }
 
-    void end(String reason) {
+    void end(ErrorCode code, String reason) { unbind(Optional.of(new FlowEnd(code, reason))); }
+
+private void unbind(Optional<FlowEnd> cause) {
         if (closed) {
             return;
         }
-        endReason = reason;
+        end = cause;
         closed = true;
         dispatch.unbind(this);
         if (left.compareAndSet(false, true)) {
             client.unbound();
         }
-        sessions.forEach(EngineSession::signal);
+        sessions.forEach(EngineSession::signalClosed);
     }
 
     @Override
@@ -99,7 +104,7 @@ public abstract class EngineFlow implements Flow, Revocable {
 
     @Override
     public void revoke(String reason) {
-        end(reason);
+        end(ErrorCode.ACCESS_DENIED, reason);
     }
 
     @Nullable

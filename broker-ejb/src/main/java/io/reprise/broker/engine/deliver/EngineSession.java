@@ -39,7 +39,8 @@ final class EngineSession implements DeliverySession {
 
     private final AtomicReference<@Nullable Runnable> wakeUp = new AtomicReference<>();
     private volatile @Nullable Thread parked;
-    private volatile boolean signalled;
+    private volatile @Nullable Runnable onClosed;
+private volatile boolean signalled;
     private volatile boolean closed;
 
     EngineSession(EndpointDispatch dispatch, EngineFlow flow) {
@@ -137,7 +138,7 @@ final class EngineSession implements DeliverySession {
 
     @Override
     public boolean present(Delivery taken) {
-        EngineDelivery own = (EngineDelivery) taken;
+        EngineDelivery own = context().tokens().find(taken.token()); if (own == null) { return false; }
         Announcement mark = own.mark();
         if (mark != null) {
             own.announced();
@@ -251,7 +252,8 @@ final class EngineSession implements DeliverySession {
         if (outlook.isBeyond()) {
             announce(new Announcement(ref, 0, priority), delivery);
         }
-        return handOver.take(priority, delivery) ? delivery : null;
+        context().tokens().add(delivery);
+return handOver.take(priority, delivery) ? delivery : null;
     }
 
     /**
@@ -280,7 +282,13 @@ final class EngineSession implements DeliverySession {
         }
     }
 
-    /** Something may be there for it, or its flow has ended. Any thread; never under the dispatch's monitor. */
+    @Override public void cancelWait() { handOver.stopWaiting(this); }
+
+@Override public void whenClosed(Runnable callback) { onClosed = callback; if (isOver()) { signalClosed(); } }
+
+void signalClosed() { execute(onClosed); signal(); }
+
+/** Something may be there for it, or its flow has ended. Any thread; never under the dispatch's monitor. */
     void signal() {
         signalled = true;
         Thread waiter = parked;
@@ -291,7 +299,9 @@ final class EngineSession implements DeliverySession {
     }
 
     private void runWakeUp() {
-        Runnable runnable = wakeUp.getAndSet(null);
+        execute(wakeUp.getAndSet(null)); }
+
+private void execute(@Nullable Runnable runnable) {
         if (runnable == null) {
             return;
         }
@@ -306,8 +316,9 @@ final class EngineSession implements DeliverySession {
 
     @Override
     public void release(Delivery delivery) {
-        ((EngineDelivery) delivery).release();
-    }
+        EngineDelivery own = context().tokens().find(delivery.token()); if (own != null) { own.release(); } }
+
+@Override public @Nullable EngineDelivery find(long token) { EngineDelivery found = context().tokens().find(token); return found != null && found.session() == this ? found : null; }
 
     void returning(EngineDelivery delivery) {
         handOver.returning(delivery, DeliveryFact.FAILED);
@@ -346,10 +357,7 @@ final class EngineSession implements DeliverySession {
 
     @Override
     public void giveBack(Delivery delivery) {
-        EngineDelivery own = (EngineDelivery) delivery;
-        if (own.beginGivingBack()) {
-            handOver.giveBack(own);
-        }
+        EngineDelivery own = context().tokens().find(delivery.token()); if (own != null && own.beginGivingBack()) { handOver.giveBack(own); }
     }
 
     @Override
@@ -360,8 +368,7 @@ final class EngineSession implements DeliverySession {
         closed = true;
         flow.forget(this);
         handOver.leave(this);
-        handOver.presentedTo(this).forEach(this::release);
-        signal();
+        handOver.presentedTo(this).forEach(this::release); signalClosed();
     }
 
     DispatchContext context() {

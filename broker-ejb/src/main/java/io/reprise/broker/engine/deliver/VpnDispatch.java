@@ -154,10 +154,8 @@ public final class VpnDispatch {
         endpoints.values().forEach(dispatch -> dispatch.end(ErrorCode.VPN_DOWN, reason));
     }
 
-    /** Whether the delivery was made here, and not in an earlier ownership epoch. */
-    @SuppressWarnings("ReferenceEquality") // each epoch has one context
-    public boolean made(EngineDelivery delivery) {
-        return delivery.session().context() == context;
+    public DeliveryTokens tokens() {
+        return context.tokens();
     }
 
     /** Waits until nothing is in flight any more, at most so long; whether that came. */

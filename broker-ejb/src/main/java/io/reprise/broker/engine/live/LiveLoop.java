@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.live;
 
-import io.reprise.broker.engine.deliver.Woken;
+import io.reprise.broker.model.work.SerialWork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -23,7 +23,7 @@ final class LiveLoop {
     private final Inbox inbox;
     private final Consumer<Heard> handler;
     private final Runnable afterwards;
-    private final Woken woken;
+    private final SerialWork woken;
     private final ReentrantLock lock = new ReentrantLock();
 
     /** What was taken and is not done: from {@link #next} on. */
@@ -37,12 +37,12 @@ final class LiveLoop {
         this.inbox = inbox;
         this.handler = handler;
         this.afterwards = afterwards;
-        this.woken = new Woken(executor, this::run);
+        this.woken = new SerialWork(executor, this::run);
     }
 
     /** Something was put into the inbox. Only hands over. */
     void wake() {
-        woken.wake();
+        woken.signal();
     }
 
     void put(Runnable task) {

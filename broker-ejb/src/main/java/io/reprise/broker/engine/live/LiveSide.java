@@ -264,7 +264,7 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
             LiveStore.Ready ready = parts.store().ready(unwritten);
             // Within the loop: one that is deleted is so before this, and not wanted any more, or behind it in the log.
             loop.ask(() -> ready.store(state::isBeingWritten))
-                    .whenSettled(Runnable::run, outcome -> settled(!isNotStored(outcome)));
+                    .whenDecided(Runnable::run, outcome -> settled(!isNotStored(outcome)));
         } catch (RuntimeException e) {
             settled(false);
             throw e;

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.Woken;
+import io.reprise.broker.model.work.SerialWork;
 import io.reprise.broker.engine.duty.Duty;
 import io.reprise.broker.engine.duty.SteadyDuty;
 import io.reprise.broker.engine.state.EndpointState;
@@ -19,7 +19,7 @@ public final class ReplayFeeders implements Duty {
     private final VpnCore core;
     private final LogReader log;
     private final Executor executor;
-    private final Map<Long, Woken> feeders = new ConcurrentHashMap<>();
+    private final Map<Long, SerialWork> feeders = new ConcurrentHashMap<>();
 
     /** @param executor where feeders work; they block for the database */
     ReplayFeeders(VpnCore core, Executor executor) {
@@ -30,14 +30,14 @@ public final class ReplayFeeders implements Duty {
 
     /** An endpoint's replay may go on, or has changed. Only hands over. */
     public void wake(long endpointId) {
-        feeders.computeIfAbsent(endpointId, this::feeder).wake();
+        feeders.computeIfAbsent(endpointId, this::feeder).signal();
     }
 
-    private Woken feeder(long endpointId) {
+    private SerialWork feeder(long endpointId) {
         ReplayFeeder feeder = new ReplayFeeder(core, log, core.clock(), endpointId);
         String name =
                 "replay of endpoint " + endpointId + " of VPN '" + core.store().vpn() + "'";
-        return new Woken(executor, new SteadyDuty(name, () -> {
+        return new SerialWork(executor, new SteadyDuty(name, () -> {
             long againMillis = feeder.run();
             if (againMillis > 0) {
                 core.timer().after(againMillis, () -> wake(endpointId));

@@ -81,13 +81,14 @@ final class EngineVpn implements MessageVpn {
 
     @Override
     public PendingOutcome fail(Delivery delivery) {
-        return ((EngineDelivery) delivery).release();
+        return settle(delivery, EngineDelivery::release);
     }
 
     @Override
     public PendingOutcome reject(Delivery delivery) {
-        return ((EngineDelivery) delivery).reject();
-    }
+        return settle(delivery, EngineDelivery::reject); }
+
+private PendingOutcome settle(Delivery delivery, Function<EngineDelivery, PendingOutcome> how) { try { return scope.core().dispatch().tokens().settle(delivery, how); } catch (BrokerException e) { return PendingOutcome.refused(e); } }
 
     @Override
     public CommitOutcome prepare(Xid xid, WorkUnit unit) {
@@ -147,7 +148,7 @@ final class EngineVpn implements MessageVpn {
     /** What was uploaded in vain goes at once; what a fault leaves behind goes at the next start. */
     private void deleteIfRejected(PendingOutcome outcome, @Nullable UploadRef upload, VpnEpoch epoch) {
         if (upload != null) {
-            outcome.whenSettled(epoch.background(), how -> {
+            outcome.whenDecided(epoch.background(), how -> {
                 if (how instanceof Rejected) {
                     epoch.core().store().deleteUploads(List.of(upload));
                 }
@@ -158,24 +159,7 @@ final class EngineVpn implements MessageVpn {
     /** Refuses the whole unit if another consumer may have received one of its messages. Void acknowledgements are left out. */
     private PendingOutcome enter(
             WorkUnit unit, List<EncodedMessage> messages, PublishRight right, VpnEpoch epoch, Entrance entrance) {
-        List<EngineDelivery> settling = new ArrayList<>(unit.acknowledgements().size());
-        for (Delivery delivery : unit.acknowledgements()) {
-            if (delivery instanceof EngineDelivery own) {
-                boolean current = epoch.core().dispatch().made(own);
-                if (current && own.beginSettling()) {
-                    settling.add(own);
-                } else if (!current || own.wasReturned()) {
-                    settling.forEach(EngineDelivery::settlingFailed);
-                    String cause =
-                            current ? "has gone back to its endpoint" : "was delivered before the VPN was reopened";
-                    return refused(
-                            unit,
-                            ErrorCode.DELIVERY_LOST,
-                            "Nothing was committed: message " + own.msgId() + " " + cause);
-                }
-            }
-        }
-        return entrance.put(epoch.state(Publishing.class), new Ready(messages, settling, right));
+        List<EngineDelivery> settling; try { settling = epoch.core().dispatch().tokens().beginAcknowledging(unit.acknowledgements()); } catch (BrokerException e) { return refused(unit, e); } return entrance.put(epoch.state(Publishing.class), new Ready(messages, settling, right));
     }
 
     @Override

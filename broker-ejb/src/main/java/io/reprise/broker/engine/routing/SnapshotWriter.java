@@ -123,7 +123,7 @@ final class SnapshotWriter {
         public void whenSettled(Executor executor, Consumer<CommitOutcome> listener) {
             // The last one put in is the last one settled.
             batches.get(batches.size() - 1)
-                    .whenSettled(executor, last -> listener.accept(last instanceof Stored ? await() : last));
+                    .whenDecided(executor, last -> listener.accept(last instanceof Stored ? await() : last));
         }
     }
 }

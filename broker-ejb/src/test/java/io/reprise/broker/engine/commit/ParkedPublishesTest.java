@@ -28,7 +28,11 @@ class ParkedPublishesTest {
     private final VpnState state = new VpnState();
     private final EndpointDirectory directory = new EndpointDirectory();
     private final CommitCounters counters = new CommitCounters();
-    private final Intake intake = new Intake(1_024, 64, new PresentedMarks(Duration.ZERO, Duration.ofSeconds(1)));
+    private final Intake intake = new Intake(
+            1_024,
+            64,
+            new PresentedMarks(Duration.ZERO, Duration.ofSeconds(1)),
+            new OperationTimeouts((delay, task) -> {}));
     private final List<Long> told = new ArrayList<>();
     private final CommitListener listener = new CommitListener() {
         @Override

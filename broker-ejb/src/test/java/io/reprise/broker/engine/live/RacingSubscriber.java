@@ -1,11 +1,11 @@
 package io.reprise.broker.engine.live;
 
-import io.reprise.broker.engine.deliver.Woken;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.SubjectPosition;
+import io.reprise.broker.model.work.SerialWork;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
@@ -21,7 +21,7 @@ final class RacingSubscriber {
     private final LiveSide side;
     private final String filter;
     private final Random random;
-    private final Woken woken;
+    private final SerialWork woken;
     private final Consumer<Throwable> failures;
 
     /** Of each subject the newest guaranteed one that it had, or knows to have been there. */
@@ -41,11 +41,11 @@ final class RacingSubscriber {
         this.filter = filter;
         this.random = new Random(seed);
         this.failures = failures;
-        this.woken = new Woken(executor, this::work);
+        this.woken = new SerialWork(executor, this::work);
     }
 
     void wake() {
-        woken.wake();
+        woken.signal();
     }
 
     /** The newest number heard of each subject; any thread. */

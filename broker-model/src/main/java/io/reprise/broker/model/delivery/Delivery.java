@@ -1,4 +1,18 @@
 package io.reprise.broker.model.delivery;
 
 /** One message presented to one session: what can be acknowledged or released. Immutable. Made by the engine only. */
-public interface Delivery extends StoredMessage {}
+public interface Delivery extends StoredMessage {
+
+    /** The token of a message that is on no endpoint and needs no acknowledgement. */
+    long NO_TOKEN = 0;
+
+    /** Identifies this delivery in a settlement. A redelivery has a new token. */
+    default long token() {
+        return NO_TOKEN;
+    }
+
+    /** Whether a remote consumer may have seen the message in an attempt that was not counted. */
+    default boolean doubted() {
+        return false;
+    }
+}

@@ -61,6 +61,17 @@ public interface DeliverySession extends AutoCloseable {
     /** The message was not shown to the application after all: it returns to its place uncounted. */
     void giveBack(Delivery delivery);
 
+    /** Withdraws {@link #whenAvailable}, so that a wake-up goes to another session. */
+    default void cancelWait() {}
+
+    /** Names what runs when the flow or session closes, on a broker thread that must not be held. It may run more than once. */
+    default void whenClosed(Runnable callback) {}
+
+    /** Returns this session's delivery with the token; null if it needs no more settlement. */
+    default @Nullable Delivery find(long token) {
+        throw new UnsupportedOperationException("This session has no delivery tokens");
+    }
+
     /** Ends the session: deliveries not settled return, counted. A second call does nothing. */
     @Override
     void close();

@@ -1,5 +1,6 @@
 package io.reprise.broker.model.delivery;
 
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
 import java.util.Optional;
@@ -8,6 +9,12 @@ import java.util.Optional;
 public interface Flow extends AutoCloseable {
     /** Opens a session; each delivers in parallel to the others. */
     DeliverySession openSession();
+
+    /** Why the broker ended the flow; empty while it is bound, or if its owner closed it. */
+    default Optional<FlowEnd> end() {
+        String reason = endReason();
+        return reason.isEmpty() ? Optional.empty() : Optional.of(new FlowEnd(ErrorCode.CONSUMER_ENDED, reason));
+    }
 
     /** Whether it gets messages now: on an exclusive queue only one flow does, the others stand by [spec 1.4]. */
     boolean isActive();

@@ -33,6 +33,11 @@ public abstract class ForwardingFlow implements Flow {
     }
 
     @Override
+    public Optional<FlowEnd> end() {
+        return flow.end();
+    }
+
+    @Override
     public void close() {
         flow.close();
     }

@@ -1,5 +1,9 @@
 package io.reprise.broker.model.vpn;
 
+import io.reprise.broker.model.consumer.Settler;
+import io.reprise.broker.model.publish.Publisher;
+import java.util.concurrent.Executor;
+
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.Delivery;
@@ -25,7 +29,7 @@ import javax.transaction.xa.Xid;
  *
  * <p>Interrupts never break off a wait for durability; they are restored afterwards [LOG.md L29].
  */
-public interface MessageVpn {
+public interface MessageVpn extends Settler {
     String name();
 
     /**
@@ -50,7 +54,10 @@ public interface MessageVpn {
     CommitOutcome commit(WorkUnit unit);
 
     /** Like {@link #commit} without the wait. Order of calls by one thread is the order of commits. */
-    PendingOutcome submit(WorkUnit unit);
+    @Override PendingOutcome submit(WorkUnit unit);
+
+/** Opens a publisher whose calls never block. The executor does the waiting, on at most one thread at a time. */
+default Publisher openPublisher(Executor executor) { return new QueuedPublisher(this, executor); }
 
     /**
      * The attempt at a delivery failed, as {@link io.reprise.broker.model.delivery.DeliverySession#release} has it, for who wants to know
@@ -61,13 +68,13 @@ public interface MessageVpn {
      *     be stored: the message is offered again nevertheless. Stored at once if it is void, if nobody has seen the message, or if a
      *     unit's outcome is open, which decides
      */
-    PendingOutcome fail(Delivery delivery);
+    @Override PendingOutcome fail(Delivery delivery);
 
     /**
      * No attempt at a delivery's message would succeed: it dies now, as after its last attempt [spec 4.3]. If there is nowhere to go with
      * it this attempt failed. Otherwise as {@link #fail}.
      */
-    PendingOutcome reject(Delivery delivery);
+    @Override PendingOutcome reject(Delivery delivery);
 
     /**
      * Prepares the unit as a branch: admission is made and room reserved, durably; after it returns {@code stored} a commit

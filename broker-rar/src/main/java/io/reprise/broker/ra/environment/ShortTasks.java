@@ -1,11 +1,11 @@
 package io.reprise.broker.ra.environment;
 
+import io.reprise.broker.model.work.SerialWork;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Runs short tasks that must not run where they arise, in order, one thread of the server for as many as are there: thousands of
@@ -14,29 +14,23 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class ShortTasks implements Executor {
     private static final Logger LOG = System.getLogger(ShortTasks.class.getName());
 
-    private final Works works;
+    private final SerialWork work;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger count = new AtomicInteger();
 
     public ShortTasks(Works works) {
-        this.works = works;
+        this.work = new SerialWork(works::execute, this::drain);
     }
 
     @Override
     public void execute(Runnable task) {
         tasks.add(task);
-        if (count.getAndIncrement() == 0) {
-            works.execute(this::drain);
-        }
+        work.signal();
     }
 
     private void drain() {
-        do {
-            Runnable task = tasks.poll();
-            if (task != null) {
-                run(task);
-            }
-        } while (count.decrementAndGet() > 0);
+        for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+            run(task);
+        }
     }
 
     private static void run(Runnable task) {

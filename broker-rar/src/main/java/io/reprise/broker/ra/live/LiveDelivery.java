@@ -52,6 +52,12 @@ public final class LiveDelivery implements Delivery {
         return recovered;
     }
 
+    /** Negative, so that it names no delivery of an endpoint. */
+    @Override
+    public long token() {
+        return -number;
+    }
+
     @Override
     public Message message() {
         return live().message();

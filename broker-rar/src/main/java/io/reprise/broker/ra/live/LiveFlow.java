@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,7 @@ public final class LiveFlow implements Flow {
     private volatile LiveSubscription subscription;
 
     private final List<Runnable> wakeUps = new ArrayList<>();
+    private final CompletableFuture<Boolean> over = new CompletableFuture<>();
     private long signals;
     private boolean closed;
     private String endReason = "";
@@ -254,7 +256,14 @@ public final class LiveFlow implements Flow {
         wakeUp.run();
     }
 
+    void whenOver(Runnable callback) {
+        var unused = over.thenRun(callback);
+    }
+
     private void ready() {
+        if (isOver()) {
+            over.complete(true);
+        }
         List<Runnable> due;
         synchronized (this) {
             signals++;

@@ -11,6 +11,9 @@ final class LiveLine implements DeliverySession {
     /** The flow's signals before the last take. */
     private long seen;
 
+    /** Only the latest delivery can be presented or released by token; earlier ones count as consumed. */
+    private volatile @Nullable Delivery latest;
+
     LiveLine(LiveFlow flow) {
         this.flow = flow;
     }
@@ -18,7 +21,11 @@ final class LiveLine implements DeliverySession {
     @Override
     public @Nullable Delivery takeNow() {
         seen = flow.signals();
-        return flow.take();
+        Delivery taken = flow.take();
+        if (taken != null) {
+            latest = taken;
+        }
+        return taken;
     }
 
     @Override
@@ -72,6 +79,17 @@ final class LiveLine implements DeliverySession {
     @Override
     public void giveBack(Delivery delivery) {
         flow.giveBack((LiveDelivery) delivery);
+    }
+
+    @Override
+    public void whenClosed(Runnable callback) {
+        flow.whenOver(callback);
+    }
+
+    @Override
+    public @Nullable Delivery find(long token) {
+        Delivery last = latest;
+        return last != null && last.token() == token ? last : null;
     }
 
     @Override

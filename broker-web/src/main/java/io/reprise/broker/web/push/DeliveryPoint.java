@@ -8,7 +8,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.web.work.SerialWork;
+import io.reprise.broker.model.work.SerialWork;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ final class DeliveryPoint {
         this.bindings = plan.bindings().stream()
                 .map(view -> new Binding(plan.vpn(), view, clientName(), services))
                 .toList();
-        this.work = new SerialWork(services.executor(), this::step, () -> {});
+        this.work = new SerialWork(services.executor(), this::step);
     }
 
     PointPlan plan() {

@@ -3,7 +3,7 @@ package io.reprise.broker.web.push;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.web.work.SerialWork;
+import io.reprise.broker.model.work.SerialWork;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,7 +27,7 @@ final class DeliveryPoints {
     DeliveryPoints(Broker broker, PushServices services) {
         this.broker = broker;
         this.services = services;
-        this.work = new SerialWork(services.executor(), this::step, () -> {});
+        this.work = new SerialWork(services.executor(), this::step);
     }
 
     /** Whose delivery points they are. */

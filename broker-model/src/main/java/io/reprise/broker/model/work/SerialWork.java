@@ -1,4 +1,4 @@
-package io.reprise.broker.web.work;
+package io.reprise.broker.model.work;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -25,13 +25,18 @@ public final class SerialWork {
     /**
      * Work to do.
      *
-     * @param step must not throw
+     * @param step runs again at the next signal even if it throws
      * @param refused called by the asker if the executor takes nothing any more: the server is stopping
      */
     public SerialWork(Executor executor, Runnable step, Runnable refused) {
         this.executor = executor;
         this.step = step;
         this.refused = refused;
+    }
+
+    /** For work that needs no action when the executor has stopped. */
+    public SerialWork(Executor executor, Runnable step) {
+        this(executor, step, () -> {});
     }
 
     /** Asks for it. Returns at once. */
@@ -47,7 +52,14 @@ public final class SerialWork {
     }
 
     private void run() {
-        step.run();
+        try {
+            step.run();
+        } finally {
+            repeatIfSignalled();
+        }
+    }
+
+    private void repeatIfSignalled() {
         synchronized (this) {
             if (state == State.BUSY) {
                 state = State.IDLE;

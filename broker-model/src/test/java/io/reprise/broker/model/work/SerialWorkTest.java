@@ -1,4 +1,4 @@
-package io.reprise.broker.web.work;
+package io.reprise.broker.model.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,31 @@
+package io.reprise.broker.model.consumer;
+
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.FlowEnd;
+import java.time.Duration;
+
+/** The callbacks of a {@link Receiver}. They run on its executor, one at a time and in order, with no broker lock held. */
+public interface DeliveryHandler {
+
+    /** Passes on the next message, which has used one credit. If this throws, the delivery fails and {@link #onError} follows. */
+    void onDelivery(Delivery delivery);
+
+    /** The broker ended the flow. Called once, even without credit; on any thread if the executor has stopped. The receiver must still be closed. */
+    void onEnd(FlowEnd end);
+
+    /** Completes a {@link Receiver#drain}. The unused credit has been revoked. */
+    default void onDrained(int unusedCredit) {}
+
+    /** There is credit, but no message is available. */
+    default void onIdle() {}
+
+    /** How long the receiver keeps its thread after {@link #onIdle}, in case another message arrives. */
+    default Duration linger() {
+        return Duration.ZERO;
+    }
+
+    /** A message could not be delivered, usually because the database is unavailable. The receiver retries after a second. */
+    default void onError(RuntimeException cause) {
+        System.getLogger(getClass().getName()).log(System.Logger.Level.WARNING, "Delivery will be retried: " + cause);
+    }
+}

@@ -1,0 +1,60 @@
+package io.reprise.broker.model.consumer;
+
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.publish.PendingOutcome;
+import java.util.concurrent.Executor;
+
+/**
+ * The consumer SPI: pushes the messages of a {@link Flow} to a {@link DeliveryHandler}, one per credit. It starts without credit and holds
+ * no thread while it waits. Thread-safe; only {@link #present} can block.
+ *
+ * <p>Deliveries are settled by {@link Delivery#token}. To accept several atomically, or together with publishes, use a {@link
+ * io.reprise.broker.model.publish.WorkUnit}.
+ */
+public interface Receiver extends AutoCloseable {
+
+    /** Opens a session of the flow. The executor runs the handler, and may be blocked by database reads. */
+    static Receiver open(Settler vpn, Flow flow, Executor executor, DeliveryHandler handler) {
+        return of(vpn, flow, flow.openSession(), executor, handler);
+    }
+
+    /** Pushes the messages of an open session. While there is no credit, the caller may also receive from the session directly. */
+    static Receiver of(Settler vpn, Flow flow, DeliverySession session, Executor executor, DeliveryHandler handler) {
+        SessionReceiver receiver = new SessionReceiver(vpn, flow, session, executor, handler);
+        session.whenClosed(receiver::sessionClosed);
+        return receiver;
+    }
+
+    /** Returns the unused credit. */
+    int credit();
+
+    /** Allows more deliveries. The total saturates at {@link Integer#MAX_VALUE}, which means unlimited. */
+    void addCredit(int messages);
+
+    /** Revokes the unused credit and returns its amount. A delivery that has already used its credit still arrives. */
+    int revokeCredit();
+
+    /** Delivers what is available within the credit, revokes the rest and calls {@link DeliveryHandler#onDrained}. */
+    void drain();
+
+    /**
+     * Records that application code gets the message now, so that a failure or crash counts as an attempt. May wait for the log.
+     *
+     * @return false if the message was removed or the receiver was closed; release the delivery without showing it
+     * @throws io.reprise.broker.model.error.BrokerException if the attempt cannot be recorded; release the delivery
+     */
+    boolean present(long token);
+
+    /**
+     * Settles a delivery. Failing or rejecting one that was neither presented nor sent only releases it.
+     *
+     * @return for {@code ACCEPT}, the outcome of the commit; after a rejection the delivery is still unsettled. Otherwise as {@link
+     *     io.reprise.broker.model.vpn.MessageVpn#fail}
+     */
+    PendingOutcome settle(long token, Outcome outcome);
+
+    /** Stops delivery and returns the unsettled messages, counting those that were presented. The flow stays bound. Idempotent. */
+    @Override
+    void close();
+}
