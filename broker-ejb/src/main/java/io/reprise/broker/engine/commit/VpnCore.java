@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.engine.deliver.DeliveryTokens;
-
 import io.reprise.broker.engine.deliver.DispatchContext;
 import io.reprise.broker.engine.deliver.DispatchTimer;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
@@ -100,7 +99,15 @@ public final class VpnCore {
         this.intake = new Intake(settings.intakeKib(), settings.promotionKib(), marks, new OperationTimeouts(timer));
         this.timer = timer;
         this.dispatch = new VpnDispatch(new DispatchContext(
-                store.vpn(), originBits, reader, settlements.apply(this), wakeUps, timer, replays, clock, new DeliveryTokens()));
+                store.vpn(),
+                originBits,
+                reader,
+                settlements.apply(this),
+                wakeUps,
+                timer,
+                replays,
+                clock,
+                new DeliveryTokens()));
         directory.all().forEach(endpoint -> dispatch.load(endpoint, state.endpoint(endpoint.id()), state));
         this.overflow = new Overflow(dispatch);
         this.log = new LogRoom(state, directory);

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,9 @@ final class Claims {
         }
         if (claim.returning != null) {
             return claim.returning;
+        }
+        if (claim.delivery != null && claim.delivery.wasSent()) {
+            return DeliveryFact.SENT;
         }
         return claim.delivery != null && claim.delivery.wasPresented() ? DeliveryFact.PRESENTED : DeliveryFact.CLAIMED;
     }
@@ -163,6 +167,7 @@ final class Claims {
                 result.add(claim.delivery);
             }
         }
+        result.sort(Comparator.comparingLong(EngineDelivery::token));
         return result;
     }
 

@@ -16,6 +16,8 @@ public enum DeliveryFact {
     CLAIMED,
     /** Application code has it: from here on it counts. */
     PRESENTED,
+    /** Sent to a remote consumer, which may not have presented it yet. */
+    SENT,
     /** The attempt failed; its count is on its way to the log. */
     FAILED,
     /** Given back by a session, as nobody has seen it; what the log says of its delivery is on its way to be taken back there. */
@@ -39,8 +41,9 @@ public enum DeliveryFact {
             // What an earlier core of the VPN delivered is free here, and may still be settled.
             case FREE -> EnumSet.of(BUFFERED, CLAIMED, DELAYED, IN_DOUBT, LEAVING, ACKNOWLEDGED, REMOVED);
             case BUFFERED -> EnumSet.of(FREE, CLAIMED, DELAYED, IN_DOUBT, LEAVING, ACKNOWLEDGED, REMOVED);
-            case CLAIMED -> EnumSet.of(FREE, PRESENTED, RETURNING, LEAVING, HELD, IN_DOUBT, ACKNOWLEDGED, REMOVED);
-            case PRESENTED -> EnumSet.of(FREE, FAILED, RETURNING, DELAYED, IN_DOUBT, ACKNOWLEDGED, REMOVED);
+            case CLAIMED ->
+                EnumSet.of(FREE, PRESENTED, SENT, RETURNING, LEAVING, HELD, IN_DOUBT, ACKNOWLEDGED, REMOVED);
+            case PRESENTED, SENT -> EnumSet.of(FREE, FAILED, RETURNING, DELAYED, IN_DOUBT, ACKNOWLEDGED, REMOVED);
             case FAILED, RETURNING -> EnumSet.of(FREE, DELAYED, IN_DOUBT, ACKNOWLEDGED, REMOVED);
             case DELAYED -> EnumSet.of(FREE, IN_DOUBT, LEAVING, ACKNOWLEDGED, REMOVED);
             case IN_DOUBT -> EnumSet.of(FREE, DELAYED, ACKNOWLEDGED, REMOVED);

@@ -33,9 +33,8 @@ final class DeliveryHorizon {
         reserved[priority] = Math.max(reserved[priority], msgId);
     }
 
-    /** Whether the delivery itself must be in the log before it is made. */
-    boolean mustMark(int priority, long msgId, int attempts) {
-        return attempts > 0 || msgId <= suspect[priority];
+    boolean isSuspect(int priority, long msgId) {
+        return msgId <= suspect[priority];
     }
 
     boolean isBeyond(int priority, long msgId) {

@@ -1,72 +1,108 @@
 package io.reprise.broker.engine.deliver;
 
-import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
-import io.reprise.broker.model.error.ErrorCode;
-import java.util.concurrent.ConcurrentHashMap;
-import io.reprise.broker.model.error.BrokerException;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.List;
-import io.reprise.broker.model.publish.PendingOutcome;
-import java.util.function.Function;
 import io.reprise.broker.model.delivery.Delivery;
-import java.util.ArrayList;
-import org.jspecify.annotations.Nullable;
-
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.publish.PendingOutcome;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the deliveries of one ownership epoch by token. An acknowledged delivery is removed at once. Any other stays as long as its
  * endpoint or its consumer refers to it, because a late acknowledgement must still be recognised. Thread-safe.
  */
 public final class DeliveryTokens {
-private static final int SEQUENCE_BITS = 43;
-private static final int EPOCH_MASK = (1 << (Long.SIZE - 1 - SEQUENCE_BITS)) - 1;
-private static final AtomicInteger EPOCHS = new AtomicInteger();
+    private static final int SEQUENCE_BITS = 43;
+    private static final int EPOCH_MASK = (1 << (Long.SIZE - 1 - SEQUENCE_BITS)) - 1;
+    private static final AtomicInteger EPOCHS = new AtomicInteger();
 
-private final long epoch = EPOCHS.incrementAndGet() & EPOCH_MASK;
-private final AtomicLong last = new AtomicLong(epoch << SEQUENCE_BITS);
-private final Map<Long, Entry> entries = new ConcurrentHashMap<>();
-private final ReferenceQueue<EngineDelivery> unreachable = new ReferenceQueue<>();
+    private final long epoch = EPOCHS.incrementAndGet() & EPOCH_MASK;
+    private final AtomicLong last = new AtomicLong(epoch << SEQUENCE_BITS);
+    private final Map<Long, Entry> entries = new ConcurrentHashMap<>();
+    private final ReferenceQueue<EngineDelivery> unreachable = new ReferenceQueue<>();
 
-private final class Entry extends WeakReference<EngineDelivery> { final long token;
+    private final class Entry extends WeakReference<EngineDelivery> {
+        final long token;
 
-Entry(EngineDelivery delivery) { super(delivery, unreachable); this.token = delivery.token(); } }
+        Entry(EngineDelivery delivery) {
+            super(delivery, unreachable);
+            this.token = delivery.token();
+        }
+    }
 
-long next() { return last.incrementAndGet(); }
+    long next() {
+        return last.incrementAndGet();
+    }
 
-void add(EngineDelivery delivery) {
-for (Reference<?> gone = unreachable.poll(); gone != null; gone = unreachable.poll()) { remove(((Entry) gone).token); }
-entries.put(delivery.token(), new Entry(delivery)); }
+    void add(EngineDelivery delivery) {
+        for (Reference<?> gone = unreachable.poll(); gone != null; gone = unreachable.poll()) {
+            remove(((Entry) gone).token);
+        }
+        entries.put(delivery.token(), new Entry(delivery));
+    }
 
-void remove(long token) { entries.remove(token); }
+    void remove(long token) {
+        entries.remove(token);
+    }
 
-@Nullable EngineDelivery find(long token) { Entry entry = entries.get(token); return entry == null ? null : entry.get(); }
+    @Nullable
+    EngineDelivery find(long token) {
+        Entry entry = entries.get(token);
+        return entry == null ? null : entry.get();
+    }
 
-/**
- * Fails or rejects a delivery.
- *
- * @throws BrokerException {@code DELIVERY_LOST} if it belongs to an earlier epoch
- */
-public PendingOutcome settle(Delivery delivery, Function<EngineDelivery, PendingOutcome> how) { EngineDelivery own = resolve(delivery); return own == null ? PendingOutcome.done() : how.apply(own); }
+    /**
+     * Fails or rejects a delivery.
+     *
+     * @throws BrokerException {@code DELIVERY_LOST} if it belongs to an earlier epoch
+     */
+    public PendingOutcome settle(Delivery delivery, Function<EngineDelivery, PendingOutcome> how) {
+        EngineDelivery own = resolve(delivery);
+        return own == null ? PendingOutcome.done() : how.apply(own);
+    }
 
-/**
- * Reserves deliveries for one work unit. Void acknowledgements are left out.
- *
- * @throws BrokerException {@code DELIVERY_LOST} if another consumer may have received one of the messages; nothing is reserved then
- */
-public List<EngineDelivery> beginAcknowledging(List<Delivery> deliveries) {
-List<EngineDelivery> settling = new ArrayList<>(deliveries.size());
-try { for (Delivery delivery : deliveries) {
-EngineDelivery own = resolve(delivery);
-if (own != null && own.beginSettling()) { settling.add(own); } else if (own != null && own.wasReturned()) { throw lost(own, "has gone back to its endpoint"); } }
-return settling; } catch (BrokerException e) { settling.forEach(EngineDelivery::settlingFailed); throw e; } }
+    /**
+     * Reserves deliveries for one work unit. Void acknowledgements are left out.
+     *
+     * @throws BrokerException {@code DELIVERY_LOST} if another consumer may have received one of the messages; nothing is reserved then
+     */
+    public List<EngineDelivery> beginAcknowledging(List<Delivery> deliveries) {
+        List<EngineDelivery> settling = new ArrayList<>(deliveries.size());
+        try {
+            for (Delivery delivery : deliveries) {
+                EngineDelivery own = resolve(delivery);
+                if (own != null && own.beginAcknowledging()) {
+                    settling.add(own);
+                } else if (own != null && own.wasReturned()) {
+                    throw lost(own, "has gone back to its endpoint");
+                }
+            }
+            return settling;
+        } catch (BrokerException e) {
+            settling.forEach(EngineDelivery::settlingFailed);
+            throw e;
+        }
+    }
 
-private @Nullable EngineDelivery resolve(Delivery delivery) { long token = delivery.token();
-if (token > Delivery.NO_TOKEN && token >>> SEQUENCE_BITS != epoch) { throw lost(delivery, "was delivered before the VPN was reopened"); }
-return find(token); }
+    private @Nullable EngineDelivery resolve(Delivery delivery) {
+        long token = delivery.token();
+        if (token > Delivery.NO_TOKEN && token >>> SEQUENCE_BITS != epoch) {
+            throw lost(delivery, "was delivered before the VPN was reopened");
+        }
+        return find(token);
+    }
 
-private static BrokerException lost(Delivery delivery, String cause) { return new BrokerException(ErrorCode.DELIVERY_LOST, "Nothing was committed: message " + delivery.msgId() + " " + cause); }
+    private static BrokerException lost(Delivery delivery, String cause) {
+        return new BrokerException(
+                ErrorCode.DELIVERY_LOST, "Nothing was committed: message " + delivery.msgId() + " " + cause);
+    }
 }

@@ -27,6 +27,7 @@ public final class EndpointDispatch {
     private final CommittedFeed feed;
     private final HandOver handOver;
     private final Seizures seizures;
+    private final RemoteReturns remoteReturns;
     private volatile EndpointFigures durable = EndpointFigures.NONE;
     private volatile boolean canDiscard = true;
 
@@ -35,6 +36,7 @@ public final class EndpointDispatch {
         this.timer = new OfferTimer(monitor);
         this.feed = new CommittedFeed(monitor, timer);
         this.handOver = new HandOver(monitor);
+        this.remoteReturns = new RemoteReturns(monitor, timer);
         this.seizures = new Seizures(monitor, timer);
     }
 
@@ -52,6 +54,10 @@ public final class EndpointDispatch {
 
     HandOver handOver() {
         return handOver;
+    }
+
+    RemoteReturns remoteReturns() {
+        return remoteReturns;
     }
 
     public Seizures seizures() {
@@ -218,6 +224,13 @@ public final class EndpointDispatch {
     public Optional<Long> failingWithoutLimit() {
         synchronized (monitor) {
             return monitor.places().oldestOftenFailed().filter(msgId -> hasNoDeliveryLimit());
+        }
+    }
+
+    /** Describes the oldest message that has enough strikes for an alarm. */
+    public Optional<String> oftenStruck() {
+        synchronized (monitor) {
+            return monitor.places().remote().oftenStruck();
         }
     }
 

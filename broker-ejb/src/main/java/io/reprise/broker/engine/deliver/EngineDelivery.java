@@ -3,15 +3,16 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.delivery.DeadLetter;
+import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.RedeliveryPolicy;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
-import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -48,13 +49,19 @@ public final class EngineDelivery implements Delivery {
 
     private final EngineSession session;
     private final long token;
-private final AckRef ref;
+    private final AckRef ref;
     private final MessageSlot slot;
     private final ReplicationGroupMsgId groupMsgId;
     private final Message message;
     private final long spooledTimeMillis;
     private final long expirationMillis;
     private final int deliveryCount;
+    private final Outlook outlook;
+
+    /** Set when it is sent to a remote consumer. */
+    private volatile @Nullable Runnable onOutcome;
+
+    private volatile OptionalInt strikesAfterLoss = OptionalInt.empty();
     /** What must be in the log before it is presented; null if nothing must. */
     private final @Nullable Announcement mark;
     /** Application code has it, or has had it: a failure counts. */
@@ -78,23 +85,27 @@ private final AckRef ref;
             Message message,
             long spooledTimeMillis,
             long expirationMillis,
-            int deliveryCount,
+            Outlook outlook,
             @Nullable Announcement mark) {
         this.mark = mark;
         this.session = session;
         this.token = session.context().tokens().next();
-this.ref = ref;
+        this.ref = ref;
         this.slot = slot;
         this.groupMsgId = groupMsgId;
         this.message = message;
         this.spooledTimeMillis = spooledTimeMillis;
         this.expirationMillis = expirationMillis;
-        this.deliveryCount = deliveryCount;
+        this.deliveryCount = outlook.attempts() + 1;
+        this.outlook = outlook;
     }
 
-    @Override public long token() { return token; }
+    @Override
+    public long token() {
+        return token;
+    }
 
-@Override
+    @Override
     public Message message() {
         return message;
     }
@@ -154,6 +165,57 @@ this.ref = ref;
     void presentNow() {
         presentedNanos = System.nanoTime();
         presented = true;
+    }
+
+    void sendNow(Runnable callback) {
+        onOutcome = callback;
+    }
+
+    boolean wasSent() {
+        return onOutcome != null;
+    }
+
+    @Override
+    public boolean doubted() {
+        return outlook.suspect() || outlook.strikes().isPresent();
+    }
+
+    /** How often the message was the oldest open delivery of a link whose connection was lost. */
+    int strikes() {
+        return outlook.strikes().orElse(0);
+    }
+
+    /** Its connection has ended. It returns through the log, like a marked delivery. */
+    void lost(int strikesNow) {
+        strikesAfterLoss = OptionalInt.of(strikesNow);
+        marked = true;
+    }
+
+    /** The strikes to store; empty unless its connection ended while it was open. */
+    public OptionalInt strikesAfterLoss() {
+        return strikesAfterLoss;
+    }
+
+    /** The reason to record if this attempt is the last. */
+    public DeathReason deathReason() {
+        if (rejected) {
+            return DeathReason.REJECTED;
+        }
+        return strikesAfterLoss.isPresent() ? DeathReason.CONSUMER_LOST : DeathReason.REDELIVERY;
+    }
+
+    /** Like {@link #beginSettling}. A remote delivery is no longer open, even if the acknowledgement is void. */
+    boolean beginAcknowledging() {
+        boolean begun = beginSettling();
+        reportOutcome();
+        return begun;
+    }
+
+    private void reportOutcome() {
+        Runnable callback = onOutcome;
+        if (callback != null) {
+            callback.run();
+        }
     }
 
     /** Whether application code has it, or has had it. */
@@ -246,15 +308,17 @@ this.ref = ref;
 
     private PendingOutcome end(boolean forGood) {
         returned = true;
-        if (!presented) {
+        if (!presented && !wasSent()) {
             session.giveBack(this);
         } else if (move(Settlement.PRESENTED, Settlement.RELEASING)) {
             rejected = forGood;
             session.returning(this);
+            reportOutcome();
             return session.count(this);
         } else if (move(Settlement.SETTLING, Settlement.SETTLING_ELSE_RELEASE)) {
             session.returning(this);
         }
+        reportOutcome();
         return PendingOutcome.done();
     }
 
@@ -283,7 +347,11 @@ this.ref = ref;
 
     /** Settled for good; whether this call did it. */
     public boolean settle() {
-        Settlement before = settlement.getAndSet(Settlement.SETTLED); if (before == Settlement.SETTLING && !returned) { session.context().tokens().remove(token); } return before != Settlement.SETTLED;
+        Settlement before = settlement.getAndSet(Settlement.SETTLED);
+        if (before == Settlement.SETTLING && !returned) {
+            session.context().tokens().remove(token);
+        }
+        return before != Settlement.SETTLED;
     }
 
     public Settlement settlement() {

@@ -1,7 +1,5 @@
 package io.reprise.broker.engine.deliver;
 
-import io.reprise.broker.model.delivery.FlowEnd;
-
 import io.reprise.broker.engine.access.Revocable;
 import io.reprise.broker.engine.client.ClientTally;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
@@ -9,12 +7,14 @@ import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.endpoint.RedeliveryPolicy;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.FlowView;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToIntFunction;
@@ -29,7 +29,7 @@ public abstract class EngineFlow implements Flow, Revocable {
     private final BindRequest request;
     private final ClientTally client;
     /** Null for one that wants all messages. Guarded by the dispatch. */
-    private final @Nullable SelectorScan scan;
+    private volatile @Nullable SelectorScan scan;
 
     private final List<EngineSession> sessions = new CopyOnWriteArrayList<>();
     private volatile Policy policy;
@@ -73,18 +73,24 @@ public abstract class EngineFlow implements Flow, Revocable {
 
     @Override
     public String endReason() {
-        return end.map(FlowEnd::reason).orElse(""); }
+        return end.map(FlowEnd::reason).orElse("");
+    }
 
-@Override public Optional<FlowEnd> end() { return end; }
+    @Override
+    public Optional<FlowEnd> end() {
+        return end;
+    }
 
     @Override
     public void close() {
         unbind(Optional.empty());
     }
 
-    void end(ErrorCode code, String reason) { unbind(Optional.of(new FlowEnd(code, reason))); }
+    void end(ErrorCode code, String reason) {
+        unbind(Optional.of(new FlowEnd(code, reason)));
+    }
 
-private void unbind(Optional<FlowEnd> cause) {
+    private void unbind(Optional<FlowEnd> cause) {
         if (closed) {
             return;
         }
@@ -110,6 +116,16 @@ private void unbind(Optional<FlowEnd> cause) {
     @Nullable
     SelectorScan scan() {
         return scan;
+    }
+
+    /** Makes it examine messages one by one, as a selector does, so that it can skip some. Under the dispatch's monitor. */
+    void beginScanning(MessagePlaces places) {
+        if (scan == null && !closed) {
+            SelectorScan all = new SelectorScan(Selector.compile("TRUE"));
+            scan = all;
+            places.free().watch(all);
+            places.buffers().giveBackAll();
+        }
     }
 
     boolean isClosed() {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,21 +35,21 @@ final class EngineSession implements DeliverySession {
     private final EndpointDispatch dispatch;
     private final HandOver handOver;
     private final EngineFlow flow;
-    /** Null for one that wants all messages. */
-    private final @Nullable SelectiveClaim selective;
 
     private final AtomicReference<@Nullable Runnable> wakeUp = new AtomicReference<>();
     private volatile @Nullable Thread parked;
     private volatile @Nullable Runnable onClosed;
-private volatile boolean signalled;
+    private volatile boolean signalled;
     private volatile boolean closed;
 
     EngineSession(EndpointDispatch dispatch, EngineFlow flow) {
         this.dispatch = dispatch;
         this.handOver = dispatch.handOver();
         this.flow = flow;
-        SelectorScan scan = flow.scan();
-        this.selective = scan == null ? null : new SelectiveClaim(dispatch, this, scan);
+    }
+
+    EndpointDispatch dispatch() {
+        return dispatch;
     }
 
     EngineFlow flow() {
@@ -120,7 +121,7 @@ private volatile boolean signalled;
     }
 
     @Override
-    public @Nullable Delivery takeNow() {
+    public @Nullable EngineDelivery takeNow() {
         while (true) {
             if (isOver()) {
                 return null;
@@ -129,7 +130,7 @@ private volatile boolean signalled;
             if (msgId == NOTHING) {
                 return null;
             }
-            Delivery delivery = take(msgId);
+            EngineDelivery delivery = take(msgId);
             if (delivery != null) {
                 return delivery;
             }
@@ -138,7 +139,10 @@ private volatile boolean signalled;
 
     @Override
     public boolean present(Delivery taken) {
-        EngineDelivery own = context().tokens().find(taken.token()); if (own == null) { return false; }
+        EngineDelivery own = context().tokens().find(taken.token());
+        if (own == null) {
+            return false;
+        }
         Announcement mark = own.mark();
         if (mark != null) {
             own.announced();
@@ -148,16 +152,17 @@ private volatile boolean signalled;
     }
 
     private long claim() {
-        return selective == null ? handOver.claim(this) : selective.claim();
+        SelectorScan scan = flow.scan();
+        return scan == null ? handOver.claim(this) : new SelectiveClaim(dispatch, this, scan).claim();
     }
 
     /** Reads a claimed message; null if it can't be delivered: the next may. */
-    private @Nullable Delivery take(long msgId) {
+    private @Nullable EngineDelivery take(long msgId) {
         boolean done = false;
         try {
             StoredContent stored = read(msgId);
             Message message = stored == null ? null : decode(stored);
-            Delivery delivery = stored == null || message == null ? null : take(stored, message);
+            EngineDelivery delivery = stored == null || message == null ? null : take(stored, message);
             done = true;
             return delivery;
         } finally {
@@ -203,7 +208,7 @@ private volatile boolean signalled;
     }
 
     /** Takes a message that was read, unless its time has come. */
-    private @Nullable Delivery take(StoredContent stored, Message message) {
+    private @Nullable EngineDelivery take(StoredContent stored, Message message) {
         MessageSlot slot = stored.slot();
         Placement placement = dispatch.placement(slot);
         Outlook outlook = handOver.outlook(Lanes.priority(placement.lane()), slot.msgId());
@@ -235,7 +240,7 @@ private volatile boolean signalled;
         return flow.policy().isExhausted(outlook.attempts()) ? DeathReason.REDELIVERY : null;
     }
 
-    private @Nullable Delivery take(MessageSlot slot, Placement placement, Outlook outlook, Message message) {
+    private @Nullable EngineDelivery take(MessageSlot slot, Placement placement, Outlook outlook, Message message) {
         AckRef ref = dispatch.ref(slot.msgId(), slot.sizeBytes());
         int priority = Lanes.priority(placement.lane());
         int attempt = outlook.attempts() + 1;
@@ -247,13 +252,13 @@ private volatile boolean signalled;
                 message,
                 slot.spooledTimeMillis(),
                 placement.expirationMillis(),
-                attempt,
+                outlook,
                 outlook.mustMark() ? new Announcement(ref, attempt, priority) : null);
         if (outlook.isBeyond()) {
             announce(new Announcement(ref, 0, priority), delivery);
         }
         context().tokens().add(delivery);
-return handOver.take(priority, delivery) ? delivery : null;
+        return handOver.take(priority, delivery) ? delivery : null;
     }
 
     /**
@@ -282,13 +287,25 @@ return handOver.take(priority, delivery) ? delivery : null;
         }
     }
 
-    @Override public void cancelWait() { handOver.stopWaiting(this); }
+    @Override
+    public void cancelWait() {
+        handOver.stopWaiting(this);
+    }
 
-@Override public void whenClosed(Runnable callback) { onClosed = callback; if (isOver()) { signalClosed(); } }
+    @Override
+    public void whenClosed(Runnable callback) {
+        onClosed = callback;
+        if (isOver()) {
+            signalClosed();
+        }
+    }
 
-void signalClosed() { execute(onClosed); signal(); }
+    void signalClosed() {
+        execute(onClosed);
+        signal();
+    }
 
-/** Something may be there for it, or its flow has ended. Any thread; never under the dispatch's monitor. */
+    /** Something may be there for it, or its flow has ended. Any thread; never under the dispatch's monitor. */
     void signal() {
         signalled = true;
         Thread waiter = parked;
@@ -299,9 +316,10 @@ void signalClosed() { execute(onClosed); signal(); }
     }
 
     private void runWakeUp() {
-        execute(wakeUp.getAndSet(null)); }
+        execute(wakeUp.getAndSet(null));
+    }
 
-private void execute(@Nullable Runnable runnable) {
+    void execute(@Nullable Runnable runnable) {
         if (runnable == null) {
             return;
         }
@@ -316,9 +334,17 @@ private void execute(@Nullable Runnable runnable) {
 
     @Override
     public void release(Delivery delivery) {
-        EngineDelivery own = context().tokens().find(delivery.token()); if (own != null) { own.release(); } }
+        EngineDelivery own = context().tokens().find(delivery.token());
+        if (own != null) {
+            own.release();
+        }
+    }
 
-@Override public @Nullable EngineDelivery find(long token) { EngineDelivery found = context().tokens().find(token); return found != null && found.session() == this ? found : null; }
+    @Override
+    public @Nullable EngineDelivery find(long token) {
+        EngineDelivery found = context().tokens().find(token);
+        return found != null && found.session() == this ? found : null;
+    }
 
     void returning(EngineDelivery delivery) {
         handOver.returning(delivery, DeliveryFact.FAILED);
@@ -344,7 +370,11 @@ private void execute(@Nullable Runnable runnable) {
 
     /** The unit it was in was rejected: the application has it still, and so it is to be marked. */
     void presentedAgain(EngineDelivery delivery) {
-        dispatch.context().sink().presented(delivery);
+        if (!delivery.wasSent()) {
+            dispatch.context().sink().presented(delivery);
+        } else if (closed) {
+            execute(delivery::release);
+        }
     }
 
     void notReleased(EngineDelivery delivery, boolean counts) {
@@ -357,18 +387,27 @@ private void execute(@Nullable Runnable runnable) {
 
     @Override
     public void giveBack(Delivery delivery) {
-        EngineDelivery own = context().tokens().find(delivery.token()); if (own != null && own.beginGivingBack()) { handOver.giveBack(own); }
+        EngineDelivery own = context().tokens().find(delivery.token());
+        if (own != null && own.beginGivingBack()) {
+            handOver.giveBack(own);
+        }
     }
 
     @Override
     public void close() {
+        close(this::release);
+    }
+
+    /** Closes the session and passes its unsettled deliveries to {@code returning}. */
+    void close(Consumer<EngineDelivery> returning) {
         if (closed) {
             return;
         }
         closed = true;
         flow.forget(this);
         handOver.leave(this);
-        handOver.presentedTo(this).forEach(this::release); signalClosed();
+        handOver.presentedTo(this).forEach(returning);
+        signalClosed();
     }
 
     DispatchContext context() {

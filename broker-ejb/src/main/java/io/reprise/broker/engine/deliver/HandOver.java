@@ -24,7 +24,7 @@ final class HandOver {
         List<EngineSession> woken;
         synchronized (monitor) {
             monitor.waiting().looks(session);
-            msgId = monitor.mayTake(session)
+            msgId = monitor.mayTake(session) && session.flow().scan() == null
                     ? monitor.places()
                             .claimNext(
                                     session,
@@ -58,9 +58,12 @@ final class HandOver {
         List<EngineSession> woken;
         synchronized (monitor) {
             if (monitor.mayTake(session)) {
-                return monitor.places().claimFree(session, msgId);
+                if (!monitor.places().remote().isWithheld(session, msgId)) {
+                    return monitor.places().claimFree(session, msgId);
+                }
+            } else {
+                scan.lookAgain(monitor.places().free(), msgId);
             }
-            scan.lookAgain(monitor.places().free(), msgId);
             woken = monitor.woken();
         }
         woken.forEach(EngineSession::signal);
@@ -103,6 +106,7 @@ final class HandOver {
         monitor.changeForAll(() -> {
             monitor.waiting().remove(session);
             monitor.places().buffers().giveBack(session);
+            monitor.places().remote().forget(session);
         });
     }
 
@@ -113,10 +117,14 @@ final class HandOver {
         synchronized (monitor) {
             int soFar = monitor.places().attempts(msgId);
             // What a replay has put here since an unclean stop was not presented before it, however old it is.
-            boolean mustMark = monitor.backlogs().isCopy(msgId)
-                    ? soFar > 0 || msgId <= monitor.backlogs().suspectMsgId()
-                    : monitor.horizon().mustMark(priority, msgId, soFar);
-            return new Outlook(soFar, mustMark, monitor.horizon().isBeyond(priority, msgId));
+            boolean suspect = monitor.backlogs().isCopy(msgId)
+                    ? msgId <= monitor.backlogs().suspectMsgId()
+                    : monitor.horizon().isSuspect(priority, msgId);
+            return new Outlook(
+                    soFar,
+                    monitor.horizon().isBeyond(priority, msgId),
+                    suspect,
+                    monitor.places().remote().strikes(msgId));
         }
     }
 
@@ -152,13 +160,22 @@ final class HandOver {
      * message that was sent ahead, or taken, becomes one that counts [spec 4.3].
      */
     boolean present(EngineDelivery delivery) {
+        return handOut(delivery, delivery::presentNow);
+    }
+
+    /** As {@link #present}, for a remote consumer: nothing is recorded in the log. */
+    boolean send(EngineDelivery delivery, Runnable onOutcome) {
+        return handOut(delivery, () -> delivery.sendNow(onOutcome));
+    }
+
+    private boolean handOut(EngineDelivery delivery, Runnable transition) {
         EngineSession session = delivery.session();
         boolean first;
         synchronized (monitor) {
             if (session.isOver() || !monitor.places().claims().isOf(delivery)) {
                 return false;
             }
-            monitor.places().present(delivery);
+            monitor.places().present(delivery, transition);
             first = delivery.deliveryCount() == 1 && !monitor.backlogs().isCopy(delivery.msgId());
             boolean again = delivery.deliveryCount() > 1;
             monitor.counters().redelivered += again ? 1 : 0;
@@ -168,7 +185,7 @@ final class HandOver {
         if (first) {
             sink.delivered(monitor.context().clock().millis() - delivery.spooledTimeMillis());
         }
-        if (!delivery.isMarked()) {
+        if (!delivery.isMarked() && !delivery.wasSent()) {
             sink.presented(delivery);
         }
         return true;

@@ -21,6 +21,7 @@ final class MessagePlaces {
     private final FreeMessages free = new FreeMessages();
     private final Buffers buffers = new Buffers(free);
     private final Claims claims = new Claims();
+    private final RemoteNotes remote = new RemoteNotes();
     private final Delays delays = new Delays();
     private final OutOfReach outOfReach = new OutOfReach();
     private final Map<Long, Integer> attempts = new HashMap<>();
@@ -64,6 +65,7 @@ final class MessagePlaces {
         if (soFar > 0) {
             seen(msgId, soFar);
         }
+        state.strikes(msgId).ifPresent(strikes -> remote.doubt(msgId, strikes));
         long expirationMillis = state.expirationMillis(msgId);
         if (expirationMillis != 0) {
             expirations.put(msgId, expirationMillis);
@@ -96,6 +98,7 @@ final class MessagePlaces {
             oftenFailed.remove(msgId);
         }
         expirations.remove(msgId);
+        remote.forget(msgId);
         assert facts.holds(msgId, end);
     }
 
@@ -202,8 +205,8 @@ final class MessagePlaces {
         claims.read(delivery.msgId(), delivery);
     }
 
-    void present(EngineDelivery delivery) {
-        delivery.presentNow();
+    void present(EngineDelivery delivery, Runnable transition) {
+        transition.run();
         assert facts.holds(delivery.msgId(), fact(delivery.msgId()));
     }
 
@@ -314,7 +317,7 @@ final class MessagePlaces {
         return switch (fact) {
             case FREE, ACKNOWLEDGED, REMOVED -> MessageState.FREE;
             case BUFFERED -> MessageState.BUFFERED;
-            case CLAIMED, PRESENTED, FAILED, RETURNING -> MessageState.IN_FLIGHT;
+            case CLAIMED, PRESENTED, SENT, FAILED, RETURNING -> MessageState.IN_FLIGHT;
             case DELAYED -> MessageState.DELAYED;
             case IN_DOUBT -> MessageState.IN_DOUBT;
             case LEAVING -> MessageState.LEAVING;
@@ -336,6 +339,10 @@ final class MessagePlaces {
 
     Claims claims() {
         return claims;
+    }
+
+    RemoteNotes remote() {
+        return remote;
     }
 
     Delays delays() {

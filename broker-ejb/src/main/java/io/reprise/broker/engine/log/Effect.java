@@ -48,6 +48,9 @@ public sealed interface Effect {
     /** Every delivery was settled before the broker stopped: what the horizons reserved was not used. */
     record Quiesced() implements Effect {}
 
+    /** A message was open on a remote connection that ended abruptly. The number of strikes is absolute. */
+    record Doubted(long endpointId, int generation, long msgId, int strikes) implements Effect {}
+
     /** A message waits until then, milliseconds of the epoch; 0 = no longer. Its attempts stay. */
     record Delayed(long endpointId, int generation, long msgId, long untilMillis) implements Effect {}
 

@@ -55,6 +55,7 @@ public final class EntryCodec {
     private static final int COUNTED_AND_DELAYED = 17;
     private static final int DELAYED = 18;
     private static final int QUIESCED = 19;
+    private static final int DOUBTED = 40;
     private static final int REPLAY_JOINED = 20;
     private static final int BRANCH_RESOLVED = 21;
     private static final int BRANCH_FORGOTTEN = 22;
@@ -155,6 +156,9 @@ public final class EntryCodec {
         } else if (effect instanceof Delayed delayed) {
             out.writeByte(DELAYED).writeVarLong(delayed.endpointId()).writeVarInt(delayed.generation());
             out.writeVarLong(delayed.msgId()).writeVarLong(delayed.untilMillis());
+        } else if (effect instanceof Effect.Doubted doubted) {
+            out.writeByte(DOUBTED).writeVarLong(doubted.endpointId()).writeVarInt(doubted.generation());
+            out.writeVarLong(doubted.msgId()).writeVarInt(doubted.strikes());
         } else if (effect instanceof Quiesced) {
             out.writeByte(QUIESCED);
         } else if (effect instanceof PublisherAccepted accepted) {
@@ -201,6 +205,7 @@ public final class EntryCodec {
             case PRESENTED -> new Presented(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarInt());
             case HORIZON -> readHorizon(in);
             case DELAYED -> new Delayed(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarLong());
+            case DOUBTED -> new Effect.Doubted(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarInt());
             case QUIESCED -> new Quiesced();
             case PUBLISHER_ACCEPTED -> readPublisher(in);
             case BRANCH_PREPARED -> new BranchPrepared(readBranch(in), readWork(in));

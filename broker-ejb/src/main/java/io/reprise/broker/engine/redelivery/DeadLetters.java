@@ -158,7 +158,7 @@ final class DeadLetters {
 
     private static Removal removal(DeathReason reason) {
         return switch (reason) {
-            case REDELIVERY -> Removal.REDELIVERY_LIMIT;
+            case REDELIVERY, CONSUMER_LOST -> Removal.REDELIVERY_LIMIT;
             case TTL -> Removal.EXPIRED;
             case OVERFLOW -> Removal.OVERFLOW;
             case ADMIN -> Removal.PURGED;

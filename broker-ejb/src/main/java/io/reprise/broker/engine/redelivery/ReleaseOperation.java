@@ -5,6 +5,7 @@ import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Counted;
 import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.model.delivery.DeathReason;
@@ -43,6 +44,11 @@ final class ReleaseOperation extends Operation {
         // Of a message that came back after a replay, and is with somebody, the attempt that counts is that one.
         boolean current = !delivery.isOvertaken();
         int died = 0;
+        if (current && draft.isKept(ref)) {
+            delivery.strikesAfterLoss()
+                    .ifPresent(strikes ->
+                            draft.effect(new Effect.Doubted(ref.endpointId(), ref.generation(), ref.msgId(), strikes)));
+        }
         if (current && draft.isThere(ref)) {
             if (!counts) {
                 draft.effect(new Presented(ref.endpointId(), ref.generation(), ref.msgId(), 0));
@@ -64,7 +70,7 @@ final class ReleaseOperation extends Operation {
 
     private boolean hasDied(Draft draft) {
         int deliveries = delivery.deliveryCount();
-        DeathReason reason = delivery.isRejected() ? DeathReason.REJECTED : DeathReason.REDELIVERY;
+        DeathReason reason = delivery.deathReason();
         return (delivery.isRejected() || delivery.policy().isExhausted(deliveries))
                 && deadLetters.die(delivery.ref(), delivery.slot(), reason, deliveries, draft);
     }

@@ -1,10 +1,10 @@
 package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.model.work.SerialWork;
 import io.reprise.broker.engine.duty.Duty;
 import io.reprise.broker.engine.duty.SteadyDuty;
 import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.model.work.SerialWork;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.routing;
 import io.reprise.broker.engine.access.PublishRight;
 import io.reprise.broker.engine.client.ClientTally;
 import io.reprise.broker.engine.commit.EncodedMessage;
+import io.reprise.broker.engine.deliver.EngineConnection;
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.feature.CallScope;
@@ -11,6 +12,7 @@ import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.engine.state.BranchState;
 import io.reprise.broker.engine.store.StoreUnavailableException;
+import io.reprise.broker.model.consumer.RemoteConnection;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.Delivery;
@@ -36,6 +38,7 @@ import io.reprise.broker.model.vpn.Routing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import javax.transaction.xa.Xid;
@@ -86,9 +89,16 @@ final class EngineVpn implements MessageVpn {
 
     @Override
     public PendingOutcome reject(Delivery delivery) {
-        return settle(delivery, EngineDelivery::reject); }
+        return settle(delivery, EngineDelivery::reject);
+    }
 
-private PendingOutcome settle(Delivery delivery, Function<EngineDelivery, PendingOutcome> how) { try { return scope.core().dispatch().tokens().settle(delivery, how); } catch (BrokerException e) { return PendingOutcome.refused(e); } }
+    private PendingOutcome settle(Delivery delivery, Function<EngineDelivery, PendingOutcome> how) {
+        try {
+            return scope.core().dispatch().tokens().settle(delivery, how);
+        } catch (BrokerException e) {
+            return PendingOutcome.refused(e);
+        }
+    }
 
     @Override
     public CommitOutcome prepare(Xid xid, WorkUnit unit) {
@@ -159,7 +169,13 @@ private PendingOutcome settle(Delivery delivery, Function<EngineDelivery, Pendin
     /** Refuses the whole unit if another consumer may have received one of its messages. Void acknowledgements are left out. */
     private PendingOutcome enter(
             WorkUnit unit, List<EncodedMessage> messages, PublishRight right, VpnEpoch epoch, Entrance entrance) {
-        List<EngineDelivery> settling; try { settling = epoch.core().dispatch().tokens().beginAcknowledging(unit.acknowledgements()); } catch (BrokerException e) { return refused(unit, e); } return entrance.put(epoch.state(Publishing.class), new Ready(messages, settling, right));
+        List<EngineDelivery> settling;
+        try {
+            settling = epoch.core().dispatch().tokens().beginAcknowledging(unit.acknowledgements());
+        } catch (BrokerException e) {
+            return refused(unit, e.code(), String.valueOf(e.getMessage()));
+        }
+        return entrance.put(epoch.state(Publishing.class), new Ready(messages, settling, right));
     }
 
     @Override
@@ -267,5 +283,10 @@ private PendingOutcome settle(Delivery delivery, Function<EngineDelivery, Pendin
     @Override
     public LiveSubjects live() {
         return new EngineLive(scope, client);
+    }
+
+    @Override
+    public RemoteConnection openRemoteConnection(Executor executor) {
+        return new EngineConnection(this, executor);
     }
 }

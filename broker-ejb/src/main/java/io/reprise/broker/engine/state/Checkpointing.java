@@ -172,16 +172,17 @@ public final class Checkpointing {
         Backlog backlog = backlog(key.endpointId(), key.generation());
         Note note = backlog == null ? Note.NONE : backlog.notes().of(key.msgId());
         DeliveryNote row = new DeliveryNote(
-                vpn,
-                key.endpointId(),
-                key.generation(),
-                key.msgId(),
-                state.lastCommitNo(),
-                note.attempts(),
-                note.presented(),
-                note.delayedUntilMillis(),
-                note.rootMsgId(),
-                note.expirationMillis());
+                        vpn,
+                        key.endpointId(),
+                        key.generation(),
+                        key.msgId(),
+                        state.lastCommitNo(),
+                        note.attempts(),
+                        note.presented(),
+                        note.delayedUntilMillis(),
+                        note.rootMsgId(),
+                        note.expirationMillis())
+                .doubt(note.doubt());
         (note.isPlain() ? deletes : upserts).add(row);
     }
 

@@ -34,6 +34,11 @@ final class DeliveryFold {
             if (endpoint != null) {
                 endpoint.delay(delayed.generation(), delayed.msgId(), delayed.untilMillis(), commitNo);
             }
+        } else if (effect instanceof Effect.Doubted doubted) {
+            EndpointState endpoint = endpoints.get(doubted.endpointId());
+            if (endpoint != null) {
+                endpoint.doubt(doubted.generation(), doubted.msgId(), doubted.strikes(), commitNo);
+            }
         } else if (effect instanceof Horizon horizon) {
             EndpointState endpoint = endpoints.get(horizon.endpointId());
             if (endpoint != null) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -372,6 +373,19 @@ public final class EndpointState {
         if (in != null) {
             in.notes().change(msgId, commitNo, note -> note.delayed(untilMillis));
         }
+    }
+
+    void doubt(int generation, long msgId, int strikes, long commitNo) {
+        Backlog in = backlogs.holding(generation, msgId);
+        if (in != null) {
+            in.notes().change(msgId, commitNo, note -> note.doubted(strikes));
+        }
+    }
+
+    /** Returns the strikes of a doubted message; empty if it is not doubted. */
+    public OptionalInt strikes(long msgId) {
+        int doubt = backlogs.note(msgId).doubt();
+        return doubt == 0 ? OptionalInt.empty() : OptionalInt.of(doubt - 1);
     }
 
     /** A message published here has another's body. */

@@ -160,6 +160,7 @@ public final class Recovery {
                                     note.delayedUntil(),
                                     note.originalMsgId(),
                                     note.expiration(),
+                                    note.doubt(),
                                     note.asOf()));
         } else if (row instanceof PublisherSequence publisher) {
             state.loadPublisher(

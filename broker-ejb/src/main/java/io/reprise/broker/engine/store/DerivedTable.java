@@ -112,7 +112,8 @@ record DerivedTable<T>(Class<T> type, String name, List<String> columns, int key
                         "presented",
                         "delayed_until",
                         "original_msg_id",
-                        "expiration"),
+                        "expiration",
+                        "doubt"),
                 4,
                 row -> List.of(
                         row.vpn(),
@@ -124,7 +125,8 @@ record DerivedTable<T>(Class<T> type, String name, List<String> columns, int key
                         row.presented(),
                         row.delayedUntil(),
                         row.originalMsgId(),
-                        row.expiration())));
+                        row.expiration(),
+                        row.doubt())));
         add(new DerivedTable<>(
                 PublisherSequence.class,
                 "publisher_sequence",

@@ -35,7 +35,8 @@ final class SchemaMigration {
             "V6__replays_of_endpoints.sql",
             "V7__objects_of_a_vpn.sql",
             "V8__the_mark_of_a_database.sql",
-            "V9__publishers_of_a_user.sql");
+            "V9__publishers_of_a_user.sql",
+            "V11__doubted_deliveries.sql");
 
     private SchemaMigration() {}
 
@@ -61,13 +62,15 @@ final class SchemaMigration {
         }
     }
 
-    /** Flyway only warns about migrations newer than those it knows. Ours are numbered consecutively from 1. */
+    /** Flyway only warns about migrations newer than those it knows.  */
     private static void requireSupported(@Nullable String version) {
-        if (MigrationVersion.fromVersion(version).isNewerThan(String.valueOf(MIGRATIONS.size()))) {
+        String last = MIGRATIONS.get(MIGRATIONS.size() - 1);
+        String latest = last.substring(1, last.indexOf("__"));
+        if (MigrationVersion.fromVersion(version).isNewerThan(latest)) {
             throw new BrokerException(
                     ErrorCode.DATABASE_ACCESS_REFUSED,
                     "The database schema has version " + version + ", but this broker supports at most version "
-                            + MIGRATIONS.size() + ". Deploy a newer broker or restore a backup.");
+                            + latest + ". Deploy a newer broker or restore a backup.");
         }
     }
 

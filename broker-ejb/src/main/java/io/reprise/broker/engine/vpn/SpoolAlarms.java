@@ -37,6 +37,7 @@ final class SpoolAlarms {
     void look(VpnCore core) {
         Set<Long> deadMessageQueues = deadMessageQueues(core);
         Map<String, String> held = new TreeMap<>();
+        Map<String, String> struck = new TreeMap<>();
         Map<String, String> failing = new TreeMap<>();
         Map<String, String> filling = new TreeMap<>();
         Map<String, String> deadFilling = new TreeMap<>();
@@ -49,6 +50,7 @@ final class SpoolAlarms {
             if (count > 0) {
                 held.put(endpoint.label(), count + " messages are held");
             }
+            dispatch.oftenStruck().ifPresent(detail -> struck.put(endpoint.label(), detail));
             dispatch.failingWithoutLimit()
                     .ifPresent(msgId -> failing.put(
                             endpoint.label(),
@@ -62,6 +64,7 @@ final class SpoolAlarms {
         }
         set(AlarmCode.MESSAGES_HELD, held);
         set(AlarmCode.REDELIVERY_UNBOUNDED, failing);
+        set(AlarmCode.CONSUMERS_LOST, struck);
         set(AlarmCode.ENDPOINT_FILLING, filling);
         set(AlarmCode.DEAD_MESSAGE_QUEUE_FILLING, deadFilling);
         set(AlarmCode.VPN_SPOOL_FILLING, vpnSpool(core));

@@ -50,6 +50,7 @@ final class DeliveryEffects {
             case 0 -> new Counted(endpoint, generation, msgId, 1 + random.nextInt(9));
             case 1 -> new Counted(endpoint, generation, msgId, 1 + random.nextInt(9), 1 + random.nextInt(100));
             case 2, 3 -> new Presented(endpoint, generation, msgId, random.nextInt(4));
+            case 4 -> new Effect.Doubted(endpoint, generation, msgId, random.nextInt(3));
             default -> new Delayed(endpoint, generation, msgId, chance(0.5) ? 0 : 1 + random.nextInt(100));
         };
     }

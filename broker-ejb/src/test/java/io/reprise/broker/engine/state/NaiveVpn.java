@@ -268,6 +268,10 @@ final class NaiveVpn {
             for (Part part : of(delayed.endpointId()).parts()) {
                 part.note(delayed.msgId(), delayed.generation(), note -> note.delayed(delayed.untilMillis()));
             }
+        } else if (effect instanceof Effect.Doubted doubted) {
+            for (Part part : of(doubted.endpointId()).parts()) {
+                part.note(doubted.msgId(), doubted.generation(), note -> note.doubted(doubted.strikes()));
+            }
         } else if (effect instanceof Horizon horizon) {
             long[] horizons = of(horizon.endpointId()).horizons;
             horizons[horizon.priority()] = Math.max(horizons[horizon.priority()], horizon.msgId());

@@ -173,6 +173,7 @@ final class StateAssertions {
                 note.delayedUntilMillis(),
                 note.rootMsgId(),
                 note.expirationMillis(),
+                note.doubt(),
                 0);
     }
 

@@ -61,7 +61,7 @@ class L15CheckpointTest {
         List<Object> written = List.of(
                 Rows.total(vpn, 1, 9),
                 new BacklogRow(vpn, 1, 2, 3, 4, 5, 6, 7, 8, BYTES),
-                new DeliveryNote(vpn, 1, 2, 3, 4, 5, 6, 7, 8, 9),
+                new DeliveryNote(vpn, 1, 2, 3, 4, 5, 6, 7, 8, 9).doubt(10),
                 new PublisherSequence(vpn, PublisherName.of("ü".repeat(189), "p".repeat(100)), 1, 2, BYTES),
                 new PublisherSequence(vpn, "publisher ü", 1, 2, BYTES),
                 new PreparedBranch(vpn, -1, BYTES, new byte[0], 1, 2, new byte[300_000]),

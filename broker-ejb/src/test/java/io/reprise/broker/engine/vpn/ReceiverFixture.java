@@ -34,7 +34,8 @@ abstract class ReceiverFixture {
                                             "non-exclusive",
                                             "maxRedelivery",
                                             3L,
-                                            "deadMsgQueue", name.equals("dead") ? "" : "dead")),
+                                            "deadMsgQueue",
+                                            name.equals("dead") ? "" : "dead")),
                             TestVpn.filters(name));
         }
     }

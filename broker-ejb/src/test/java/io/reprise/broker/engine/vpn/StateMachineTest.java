@@ -29,9 +29,10 @@ class StateMachineTest {
     }
 
     @Test
-    void onlyWhatWasPresentedCanFail() {
+    void onlyWhatWasPresentedOrSentCanFail() {
         for (DeliveryFact fact : DeliveryFact.values()) {
-            assertThat(fact.next().contains(DeliveryFact.FAILED)).isEqualTo(fact == DeliveryFact.PRESENTED);
+            assertThat(fact.next().contains(DeliveryFact.FAILED))
+                    .isEqualTo(fact == DeliveryFact.PRESENTED || fact == DeliveryFact.SENT);
             assertThat(fact.next().contains(DeliveryFact.PRESENTED)).isEqualTo(fact == DeliveryFact.CLAIMED);
         }
     }

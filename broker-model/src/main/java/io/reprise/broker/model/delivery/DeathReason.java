@@ -11,7 +11,9 @@ public enum DeathReason {
     /** An administrator said so. */
     ADMIN("admin"),
     /** Its consumer rejected it. */
-    REJECTED("rejected");
+    REJECTED("rejected"),
+    /** Its last allowed attempt ended with the loss of a remote consumer's connection. */
+    CONSUMER_LOST("consumer-lost");
 
     private final String text;
 

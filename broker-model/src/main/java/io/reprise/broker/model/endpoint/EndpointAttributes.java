@@ -97,6 +97,13 @@ public final class EndpointAttributes {
             "",
             EndpointName.DEAD_MESSAGE_QUEUE.text(),
             "Queue that receives dead messages. If empty, they are deleted."));
+    public static final EndpointAttribute<Boolean> COUNT_LOST_DELIVERIES = declare(
+            Declaration.of(
+                    "countLostDeliveries",
+                    new AttributeType.Flag(),
+                    "",
+                    true,
+                    "Whether repeatedly losing an AMQP or MQTT connection counts as a failed attempt at the message that was sent alone."));
     public static final EndpointAttribute<Boolean> RESPECT_DMQ_ELIGIBLE_ENABLED = declare(flag(
             "respectDmqEligibleEnabled",
             "Whether messages marked as ineligible are deleted instead of dead-lettered."));

@@ -211,6 +211,10 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
         return get(EndpointAttributes.RESPECT_DMQ_ELIGIBLE_ENABLED);
     }
 
+    public boolean countLostDeliveries() {
+        return get(EndpointAttributes.COUNT_LOST_DELIVERIES);
+    }
+
     public RejectToSender rejectMsgToSender() {
         return get(EndpointAttributes.REJECT_MSG_TO_SENDER);
     }

@@ -126,7 +126,12 @@ public enum AlarmCode {
     LISTENER_DOWN(
             "listener",
             "An AMQP or MQTT port cannot be opened.",
-            "Free the port or create the TLS context that the detail names. The broker retries every second.");
+            "Free the port or create the TLS context that the detail names. The broker retries every second."),
+    /** Of an endpoint. */
+    CONSUMERS_LOST(
+            "endpoint",
+            "Ten or more remote connections were lost while one message was their oldest open delivery.",
+            "Check whether the message crashes its consumer. Delete it, or set `maxRedelivery` and `countLostDeliveries` so that it is dead-lettered.");
 
     private final String of;
     private final String text;

@@ -35,6 +35,8 @@ public class DeliveryNote {
 
     private long expiration;
 
+    private int doubt;
+
     /** For the persistence provider. */
     public DeliveryNote() {}
 
@@ -109,6 +111,17 @@ public class DeliveryNote {
     /** Not to be delivered before, ms; 0 if at once. */
     public long delayedUntil() {
         return delayedUntil;
+    }
+
+    /** 0 if the message is not doubted; otherwise its strikes plus one. */
+    public int doubt() {
+        return doubt;
+    }
+
+    /** Sets {@link #doubt} and returns this row. */
+    public DeliveryNote doubt(int value) {
+        doubt = value;
+        return this;
     }
 
     /** What names a row. */

@@ -1,9 +1,7 @@
 package io.reprise.broker.model.vpn;
 
+import io.reprise.broker.model.consumer.RemoteConnection;
 import io.reprise.broker.model.consumer.Settler;
-import io.reprise.broker.model.publish.Publisher;
-import java.util.concurrent.Executor;
-
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.Delivery;
@@ -18,8 +16,10 @@ import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.publish.Publisher;
 import io.reprise.broker.model.publish.WorkUnit;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import javax.transaction.xa.Xid;
 
@@ -54,10 +54,13 @@ public interface MessageVpn extends Settler {
     CommitOutcome commit(WorkUnit unit);
 
     /** Like {@link #commit} without the wait. Order of calls by one thread is the order of commits. */
-    @Override PendingOutcome submit(WorkUnit unit);
+    @Override
+    PendingOutcome submit(WorkUnit unit);
 
-/** Opens a publisher whose calls never block. The executor does the waiting, on at most one thread at a time. */
-default Publisher openPublisher(Executor executor) { return new QueuedPublisher(this, executor); }
+    /** Opens a publisher whose calls never block. The executor does the waiting, on at most one thread at a time. */
+    default Publisher openPublisher(Executor executor) {
+        return new QueuedPublisher(this, executor);
+    }
 
     /**
      * The attempt at a delivery failed, as {@link io.reprise.broker.model.delivery.DeliverySession#release} has it, for who wants to know
@@ -68,13 +71,15 @@ default Publisher openPublisher(Executor executor) { return new QueuedPublisher(
      *     be stored: the message is offered again nevertheless. Stored at once if it is void, if nobody has seen the message, or if a
      *     unit's outcome is open, which decides
      */
-    @Override PendingOutcome fail(Delivery delivery);
+    @Override
+    PendingOutcome fail(Delivery delivery);
 
     /**
      * No attempt at a delivery's message would succeed: it dies now, as after its last attempt [spec 4.3]. If there is nowhere to go with
      * it this attempt failed. Otherwise as {@link #fail}.
      */
-    @Override PendingOutcome reject(Delivery delivery);
+    @Override
+    PendingOutcome reject(Delivery delivery);
 
     /**
      * Prepares the unit as a branch: admission is made and room reserved, durably; after it returns {@code stored} a commit
@@ -114,6 +119,11 @@ default Publisher openPublisher(Executor executor) { return new QueuedPublisher(
      *     reached, a permission lacks, or the request asks for what is not built; then nothing has changed
      */
     Flow bind(BindRequest request);
+
+    /** Opens the consumer side of a network connection. The executor runs its handlers, and may be blocked by database reads. */
+    default RemoteConnection openRemoteConnection(Executor executor) {
+        throw new UnsupportedOperationException("This VPN has no remote consumers");
+    }
 
     /**
      * Creates an endpoint that lives as long as its owner, or takes part in one that is shared. Blocks for the database.

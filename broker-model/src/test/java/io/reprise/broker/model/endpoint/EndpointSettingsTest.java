@@ -51,6 +51,7 @@ class EndpointSettingsTest {
         expected.put("maxTtl", 0L);
         expected.put("respectTtlEnabled", false);
         expected.put("deadMsgQueue", "#DEAD_MSG_QUEUE");
+        expected.put("countLostDeliveries", true);
         expected.put("respectDmqEligibleEnabled", false);
         expected.put("rejectMsgToSenderOnDiscardBehavior", "when-queue-enabled");
         expected.put("rejectLowPriorityMsgEnabled", false);

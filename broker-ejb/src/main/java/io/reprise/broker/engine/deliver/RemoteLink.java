@@ -1,0 +1,185 @@
+package io.reprise.broker.engine.deliver;
+
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A session of a remote connection: it sends only what the {@link ProbeGate} admits, and tracks the open deliveries. Guarded by the
+ * {@link EngineConnection}, which is not held while a message is read.
+ */
+final class RemoteLink implements DeliverySession {
+    private final EngineConnection connection;
+    private final ProbeGate gate;
+    private final EngineSession session;
+    private final RemoteReturns returns;
+    private final Set<EngineDelivery> open = new LinkedHashSet<>();
+    private @Nullable Runnable wakeUp;
+    private volatile boolean drainsEmpty;
+
+    RemoteLink(EngineConnection connection, ProbeGate gate, EngineSession session) {
+        this.connection = connection;
+        this.gate = gate;
+        this.session = session;
+        this.returns = session.dispatch().remoteReturns();
+    }
+
+    @Override
+    public @Nullable Delivery receive(Duration timeout) {
+        return receiveNow();
+    }
+
+    /** A message that has to wait is put back, so that it keeps its position and other consumers can take it. */
+    @Override
+    public @Nullable Delivery receiveNow() {
+        while (true) {
+            EngineDelivery next = session.takeNow();
+            synchronized (connection) {
+                if (next == null) {
+                    gate.withdraw(this);
+                    return null;
+                }
+                if (!gate.admits(this, next)) {
+                    session.cancelWait();
+                    session.giveBack(next);
+                    return null;
+                }
+                if (session.dispatch().handOver().send(next, () -> answered(next))) {
+                    open.add(next);
+                    gate.sent(this, next);
+                    drainsEmpty = false;
+                    return next;
+                }
+                session.giveBack(next);
+            }
+        }
+    }
+
+    @Override
+    public void whenAvailable(Runnable callback) {
+        synchronized (connection) {
+            if (gate.blocks(this)) {
+                wakeUp = callback;
+            } else if (gate.isCandidate(this)) {
+                session.execute(callback);
+            } else {
+                session.whenAvailable(callback);
+            }
+        }
+    }
+
+    void wake() {
+        session.execute(wakeUp);
+        wakeUp = null;
+    }
+
+    @Override
+    public void cancelWait() {
+        synchronized (connection) {
+            gate.withdraw(this);
+        }
+        session.cancelWait();
+    }
+
+    @Override
+    public void whenClosed(Runnable callback) {
+        session.whenClosed(callback);
+    }
+
+    /** Whether a drain is in progress that has not produced a message. */
+    boolean drainsEmpty() {
+        return drainsEmpty;
+    }
+
+    void draining(boolean now) {
+        drainsEmpty = now;
+    }
+
+    @Override
+    public @Nullable Delivery find(long token) {
+        return session.find(token);
+    }
+
+    @Override
+    public void release(Delivery delivery) {
+        session.release(delivery);
+    }
+
+    @Override
+    public void giveBack(Delivery delivery) {
+        answer(delivery.token(), session::giveBack);
+    }
+
+    void releaseWithBackoff(long token) {
+        answer(token, returns::releaseWithBackoff);
+    }
+
+    void withhold(long token) {
+        answer(token, returns::withhold);
+    }
+
+    void exempt(long token) {
+        answer(token, delivery -> {});
+    }
+
+    void enlist(long token) {
+        synchronized (connection) {
+            EngineDelivery delivery = session.find(token);
+            if (delivery != null && open.contains(delivery)) {
+                answered(delivery);
+                connection.enlisted().add(delivery);
+            }
+        }
+    }
+
+    /** The gate opens after the action, so that the next message cannot overtake a returning one. */
+    private void answer(long token, Consumer<EngineDelivery> action) {
+        synchronized (connection) {
+            EngineDelivery delivery = session.find(token);
+            if (delivery != null) {
+                action.accept(delivery);
+                answered(delivery);
+            }
+        }
+    }
+
+    private void answered(EngineDelivery delivery) {
+        synchronized (connection) {
+            connection.enlisted().remove(delivery);
+            if (open.remove(delivery)) {
+                gate.answered(delivery);
+            }
+        }
+    }
+
+    /** Returns the open deliveries doubted. A consumer whose flow the broker ended is not to blame. */
+    void doubtOpen(boolean blame) {
+        boolean strike = blame && session.flow().end().isEmpty();
+        for (EngineDelivery delivery : List.copyOf(open)) {
+            returns.doubt(delivery, strike, gate.isProbe(delivery));
+            answered(delivery);
+            strike = false;
+        }
+    }
+
+    @Override
+    public void close() {
+        synchronized (connection) {
+            if (session.flow().end().isPresent()) {
+                doubtOpen(false);
+            }
+            session.close(delivery -> {
+                if (delivery.isPresented() && !connection.enlisted().contains(delivery)) {
+                    session.giveBack(delivery);
+                }
+            });
+            List.copyOf(open).forEach(this::answered);
+            gate.withdraw(this);
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.reprise.broker.engine.deliver;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeSet;
+
+/** What remote consumers have done with the messages of an endpoint. Guarded by the {@link DispatchMonitor}. */
+final class RemoteNotes {
+    private static final int ALARM_STRIKES = 10;
+
+    private final Map<Long, Integer> strikes = new HashMap<>(0);
+    private final TreeSet<Long> oftenStruck = new TreeSet<>();
+    private final Map<Long, Map<EngineSession, Refusals>> refusals = new HashMap<>(0);
+
+    private static final class Refusals {
+        int releases;
+        boolean withheld;
+    }
+
+    void doubt(long msgId, int strikesNow) {
+        if (strikes.merge(msgId, strikesNow, Math::max) >= ALARM_STRIKES) {
+            oftenStruck.add(msgId);
+        }
+    }
+
+    /** Empty if the message is not doubted. */
+    OptionalInt strikes(long msgId) {
+        Integer known = strikes.get(msgId);
+        return known == null ? OptionalInt.empty() : OptionalInt.of(known);
+    }
+
+    Optional<String> oftenStruck() {
+        return oftenStruck.stream()
+                .findFirst()
+                .map(msgId -> "Message " + msgId + " was the oldest open delivery of " + strikes.get(msgId)
+                        + " lost connections");
+    }
+
+    /** Counts a release, and returns how often this session has released the message. */
+    int released(EngineDelivery delivery) {
+        return ++refusalsOf(delivery).releases;
+    }
+
+    void withhold(EngineDelivery delivery) {
+        refusalsOf(delivery).withheld = true;
+    }
+
+    boolean isWithheld(EngineSession session, long msgId) {
+        Refusals known = refusals.getOrDefault(msgId, Map.of()).get(session);
+        return known != null && known.withheld;
+    }
+
+    void forget(long msgId) {
+        if (strikes.remove(msgId) != null) {
+            oftenStruck.remove(msgId);
+        }
+        refusals.remove(msgId);
+    }
+
+    void forget(EngineSession session) {
+        refusals.values().removeIf(bySession -> bySession.remove(session) != null && bySession.isEmpty());
+    }
+
+    private Refusals refusalsOf(EngineDelivery delivery) {
+        return refusals.computeIfAbsent(delivery.msgId(), id -> new HashMap<>(2))
+                .computeIfAbsent(delivery.session(), session -> new Refusals());
+    }
+}

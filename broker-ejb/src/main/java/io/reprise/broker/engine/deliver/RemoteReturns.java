@@ -1,0 +1,76 @@
+package io.reprise.broker.engine.deliver;
+
+import java.util.function.Consumer;
+
+/** The ways of returning a delivery to its endpoint that only remote consumers need. Thread-safe. */
+final class RemoteReturns {
+    private static final int DELAYED_FROM_RELEASE = 3;
+    private static final long RELEASE_DELAY_MILLIS = 1_000;
+
+    private final DispatchMonitor monitor;
+    private final OfferTimer timer;
+
+    RemoteReturns(DispatchMonitor monitor, OfferTimer timer) {
+        this.monitor = monitor;
+        this.timer = timer;
+    }
+
+    /** Returns a delivery that was open when its connection ended. The message is offered again once the doubt is stored. */
+    void doubt(EngineDelivery delivery, boolean strike, boolean probe) {
+        if (!delivery.isPresented()) {
+            return;
+        }
+        int strikes = delivery.strikes() + (strike ? 1 : 0);
+        synchronized (monitor) {
+            if (monitor.places().claims().isOf(delivery)) {
+                monitor.places().remote().doubt(delivery.msgId(), strikes);
+            }
+        }
+        delivery.lost(strikes);
+        boolean counts = strike
+                && probe
+                && delivery.strikes() > 0
+                && monitor.config().settings().countLostDeliveries();
+        if (counts) {
+            delivery.release();
+        } else {
+            delivery.session().giveBack(delivery);
+        }
+    }
+
+    /** Releases a delivery. Repeated releases are delayed, because a consumer with credit would otherwise spin. */
+    void releaseWithBackoff(EngineDelivery delivery) {
+        release(delivery, places -> {
+            if (places.remote().released(delivery) >= DELAYED_FROM_RELEASE) {
+                places.delay(delivery.msgId(), monitor.context().clock().millis() + RELEASE_DELAY_MILLIS);
+            }
+        });
+        timer.schedule();
+    }
+
+    /** A partition has only one consumer, so there a withheld message stays in flight until its session closes. */
+    void withhold(EngineDelivery delivery) {
+        long expirationMillis = delivery.expirationMillis();
+        if (expirationMillis != 0
+                && expirationMillis <= monitor.context().clock().millis()) {
+            delivery.session().giveBack(delivery);
+        } else if (monitor.config().settings().partitionCount() == 0) {
+            release(delivery, places -> {
+                places.remote().withhold(delivery);
+                delivery.session().flow().beginScanning(places);
+            });
+        }
+    }
+
+    private void release(EngineDelivery delivery, Consumer<MessagePlaces> afterwards) {
+        if (delivery.beginGivingBack()) {
+            monitor.change(() -> {
+                MessagePlaces places = monitor.places();
+                if (places.claims().isOf(delivery)) {
+                    places.giveBack(delivery.session(), delivery.msgId());
+                    afterwards.accept(places);
+                }
+            });
+        }
+    }
+}

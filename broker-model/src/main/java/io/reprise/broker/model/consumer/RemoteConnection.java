@@ -1,0 +1,27 @@
+package io.reprise.broker.model.consumer;
+
+import io.reprise.broker.model.delivery.Flow;
+
+/**
+ * The receivers that fail together when one network connection is lost. It applies the rules for remote redelivery in docs/guarantees.md.
+ * Thread-safe; no method blocks. Close a receiver or its connection before its flow, so that a standby consumer gets the messages in order.
+ */
+public interface RemoteConnection extends AutoCloseable {
+
+    /**
+     * Opens the receiver of a flow. The caller still owns the flow.
+     *
+     * @throws io.reprise.broker.model.error.BrokerException if the flow or this connection has ended
+     */
+    RemoteReceiver attach(Flow flow, DeliveryHandler handler);
+
+    /** The connection broke without an orderly close. Closes all receivers; their open deliveries return doubted. */
+    void lost();
+
+    /** The broker drops a healthy client, for example at shutdown. As {@link #lost}, but no open delivery is struck or counted. */
+    void abort();
+
+    /** The connection closed in an orderly way. Closes all receivers. Only the first way of ending a connection has an effect. */
+    @Override
+    void close();
+}
