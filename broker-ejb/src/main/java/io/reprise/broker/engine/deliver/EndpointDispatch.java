@@ -28,6 +28,7 @@ public final class EndpointDispatch {
     private final HandOver handOver;
     private final Seizures seizures;
     private final RemoteReturns remoteReturns;
+    private final RecentFailures failures = new RecentFailures();
     private volatile EndpointFigures durable = EndpointFigures.NONE;
     private volatile boolean canDiscard = true;
 
@@ -58,6 +59,10 @@ public final class EndpointDispatch {
 
     RemoteReturns remoteReturns() {
         return remoteReturns;
+    }
+
+    public RecentFailures failures() {
+        return failures;
     }
 
     public Seizures seizures() {

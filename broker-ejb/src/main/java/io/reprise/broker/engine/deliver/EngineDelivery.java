@@ -5,6 +5,7 @@ import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.endpoint.RedeliveryPolicy;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
@@ -144,6 +145,16 @@ public final class EngineDelivery implements Delivery {
     private boolean move(Settlement from, Settlement to) {
         assert from.next().contains(to) : from + " to " + to;
         return settlement.compareAndSet(from, to);
+    }
+
+    @Override
+    public void recordFailure(DeliveryFailure failure) {
+        failures().record(msgId(), failure);
+    }
+
+    /** The recent exceptions on its endpoint. */
+    public RecentFailures failures() {
+        return session.failures();
     }
 
     /** What an acknowledgement of it names. */

@@ -52,6 +52,10 @@ final class EngineSession implements DeliverySession {
         return dispatch;
     }
 
+    RecentFailures failures() {
+        return dispatch.failures();
+    }
+
     EngineFlow flow() {
         return flow;
     }

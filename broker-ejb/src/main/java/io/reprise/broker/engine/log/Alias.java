@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.log;
 
 import io.reprise.broker.model.delivery.DeadLetter;
+import io.reprise.broker.model.delivery.DeliveryFailure;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,13 +13,20 @@ import org.jspecify.annotations.Nullable;
  * @param home the id of the endpoint it died on, to which a retry brings it
  * @param homeName that endpoint's name then, for people
  * @param first its first death, kept through later ones [spec 4.3]; null if it never died: a copy from the replay log
+ * @param failure what its consumer last threw, while it is dead; null if unknown
  */
 public record Alias(
         long rootMsgId,
         boolean dead,
         long home,
         String homeName,
-        @Nullable Death first) {
+        @Nullable Death first,
+        @Nullable DeliveryFailure failure) {
+
+    public Alias(long rootMsgId, boolean dead, long home, String homeName, @Nullable Death first) {
+        this(rootMsgId, dead, home, homeName, first, null);
+    }
+
     /** What the message tells of its death; null if it was retried. */
     public @Nullable DeadLetter deadLetter() {
         return dead && first != null

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.log;
 
 import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
@@ -27,6 +28,7 @@ final class SlotCodec {
 
     private static final int DEAD = 1;
     private static final int COPY = 2;
+    private static final int DEAD_WITH_FAILURE = 3;
 
     private SlotCodec() {}
 
@@ -132,13 +134,18 @@ final class SlotCodec {
 
     private static void write(WireWriter out, Alias alias) {
         Death first = alias.first();
-        out.writeVarLong(alias.rootMsgId()).writeByte(first == null ? COPY : alias.dead() ? DEAD : RETRIED);
+        DeliveryFailure failure = alias.dead() ? alias.failure() : null;
+        int dead = failure == null ? DEAD : DEAD_WITH_FAILURE;
+        out.writeVarLong(alias.rootMsgId()).writeByte(first == null ? COPY : alias.dead() ? dead : RETRIED);
         out.writeVarLong(alias.home()).writeString(alias.homeName());
         if (first == null) {
             return;
         }
         out.writeByte(first.reason().ordinal()).writeString(first.endpointName());
         out.writeVarLong(first.timeMillis()).writeVarInt(first.deliveries());
+        if (failure != null) {
+            out.writeString(failure.exceptionClass()).writeString(failure.message());
+        }
     }
 
     private static Alias readAlias(WireReader in) {
@@ -155,6 +162,10 @@ final class SlotCodec {
             throw new MalformedWireException("death reason " + reason + ", allowed 0-" + (reasons.length - 1));
         }
         Death first = new Death(reasons[reason], in.readString(), in.readVarLong(), in.readVarInt());
+        if (kind == DEAD_WITH_FAILURE) {
+            return new Alias(
+                    rootMsgId, true, home, homeName, first, new DeliveryFailure(in.readString(), in.readString()));
+        }
         return new Alias(rootMsgId, kind == DEAD, home, homeName, first);
     }
 

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.commit.LastValue;
 import io.reprise.broker.engine.commit.Overflow;
 import io.reprise.broker.engine.commit.PartitionKey;
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.RecentFailures;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;
@@ -42,7 +43,8 @@ final class DeadLetters {
      *
      * @return false if there is nowhere to go with it: nothing was done, and it is to be held where it is
      */
-    boolean die(AckRef ref, MessageSlot slot, DeathReason reason, int deliveries, Draft draft) {
+    boolean die(
+            AckRef ref, MessageSlot slot, DeathReason reason, int deliveries, RecentFailures failures, Draft draft) {
         EndpointConfig on = directory.byId(ref.endpointId());
         if (on == null) {
             return false;
@@ -60,7 +62,7 @@ final class DeadLetters {
         }
         Death before = slot.alias() == null ? null : slot.alias().first();
         Death first = before == null ? new Death(reason, on.name(), draft.nowMillis(), deliveries) : before;
-        Alias alias = new Alias(slot.rootMsgId(), true, on.id(), on.name(), first);
+        Alias alias = new Alias(slot.rootMsgId(), true, on.id(), on.name(), first, failures.of(slot, deliveries));
         // Nothing there expires by what its publisher or its old endpoint said.
         place(
                 slot.moved(

@@ -22,6 +22,7 @@ final class DeathOperation extends Operation {
     private final EndpointDispatch seizedFrom;
     private final List<MessageSlot> messages;
     private final DeathReason reason;
+    private final int failureBytes;
     /** Those that could go nowhere; written by the committer, read by it when the operation is settled. */
     private final List<Long> held = new ArrayList<>();
 
@@ -31,11 +32,14 @@ final class DeathOperation extends Operation {
         this.seizedFrom = seizedFrom;
         this.messages = messages;
         this.reason = reason;
+        this.failureBytes = messages.stream()
+                .mapToInt(seizedFrom.failures()::maxStoredBytes)
+                .sum();
     }
 
     @Override
     public int entryBytes() {
-        return 64 + Draft.moveBytes(messages);
+        return 64 + Draft.moveBytes(messages) + failureBytes;
     }
 
     /** What has died is held; what was only to make room, or to go as an administrator wished, is as it was. */
@@ -68,7 +72,7 @@ final class DeathOperation extends Operation {
                 continue;
             }
             int deliveries = seizedFrom.attempts(slot.msgId());
-            if (deadLetters.die(ref, slot, reason, deliveries, draft)) {
+            if (deadLetters.die(ref, slot, reason, deliveries, seizedFrom.failures(), draft)) {
                 gone++;
             } else {
                 held.add(slot.msgId());

@@ -16,6 +16,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.management.RetryResult;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import java.util.List;
@@ -48,6 +49,11 @@ final class EngineMessages implements EndpointMessages {
         return withListing(listing -> listing.after(msgId - 1, 1).stream()
                 .filter(message -> message.msgId() == msgId)
                 .findFirst());
+    }
+
+    @Override
+    public Optional<Message> content(long msgId) {
+        return withListing(listing -> listing.content(msgId));
     }
 
     @Override

@@ -9,12 +9,14 @@ import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What is on an endpoint, as an administrator sees it: read from heads of the log, never bodies. One thread. */
+/** What is on an endpoint, as an administrator sees it. Only {@link #content} reads bodies. One thread. */
 final class MessageListing {
     private final VpnCore core;
     private final long originBits;
@@ -52,6 +54,13 @@ final class MessageListing {
         return views;
     }
 
+    Optional<Message> content(long msgId) {
+        boolean present = core.atBoundary(state -> MessagePages.after(state, endpoint.id(), msgId - 1, 1))
+                .contains(msgId);
+        return Optional.ofNullable(present ? core.reader().read(msgId) : null)
+                .map(stored -> MessageCodec.decode(stored.content()));
+    }
+
     private MessageView view(MessageSlot slot) {
         Whereabouts where = dispatch.whereabouts(slot.msgId());
         return new MessageView(
@@ -66,7 +75,8 @@ final class MessageListing {
                 where.state(),
                 where.delayedUntilMillis(),
                 where.state() == MessageState.HELD ? heldReason(where) : "",
-                Optional.ofNullable(slot.deadLetter()));
+                Optional.ofNullable(slot.deadLetter()),
+                Optional.ofNullable(dispatch.failures().of(slot, where.attempts())));
     }
 
     private String heldReason(Whereabouts where) {

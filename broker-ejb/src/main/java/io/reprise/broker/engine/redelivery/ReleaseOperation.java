@@ -21,12 +21,19 @@ final class ReleaseOperation extends Operation {
     private final DeadLetters deadLetters;
     private final EngineDelivery delivery;
     private final boolean counts;
+    private final int failureBytes;
 
     ReleaseOperation(EngineDelivery delivery, boolean counts, VpnCore core) {
         super(core.timeoutMillis());
         this.deadLetters = new DeadLetters(core);
         this.delivery = delivery;
         this.counts = counts;
+        this.failureBytes = delivery.failures().maxStoredBytes(delivery.slot());
+    }
+
+    @Override
+    public int entryBytes() {
+        return super.entryBytes() + failureBytes;
     }
 
     @Override
@@ -72,7 +79,7 @@ final class ReleaseOperation extends Operation {
         int deliveries = delivery.deliveryCount();
         DeathReason reason = delivery.deathReason();
         return (delivery.isRejected() || delivery.policy().isExhausted(deliveries))
-                && deadLetters.die(delivery.ref(), delivery.slot(), reason, deliveries, draft);
+                && deadLetters.die(delivery.ref(), delivery.slot(), reason, deliveries, delivery.failures(), draft);
     }
 
     private void count(Draft draft) {

@@ -137,6 +137,13 @@ final class EngineReplayLog implements ReplayLog {
     }
 
     @Override
+    public long count(Instant from, Instant to) {
+        long afterMsgId = beforeTime(from);
+        long throughMsgId = beforeTime(to);
+        return afterMsgId < throughMsgId ? work().reader().count(afterMsgId, throughMsgId) : 0;
+    }
+
+    @Override
     public Optional<Message> message(long msgId) {
         Work work = work();
         return reading(() -> {

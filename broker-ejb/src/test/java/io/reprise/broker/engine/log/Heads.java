@@ -18,6 +18,7 @@ import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.Effect.Trimmed;
 import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.management.TransactionState;
 import io.reprise.broker.model.management.TransactionView;
@@ -92,8 +93,17 @@ final class Heads {
     private static Arbitrary<Alias> aliases() {
         Arbitrary<Death> deaths = Combinators.combine(Arbitraries.of(DeathReason.class), names(), numbers(), counts())
                 .as(Death::new);
-        return Combinators.combine(numbers(), Arbitraries.of(true, false), numbers(), names(), deaths)
-                .as(Alias::new);
+        return Combinators.combine(
+                        numbers(),
+                        Arbitraries.of(true, false),
+                        numbers(),
+                        names(),
+                        deaths,
+                        Combinators.combine(names(), names())
+                                .as(DeliveryFailure::new)
+                                .optional(0.5))
+                .as((root, dead, home, name, death, failure) ->
+                        new Alias(root, dead, home, name, death, dead ? failure.orElse(null) : null));
     }
 
     /** Ids rise; everything else is as it comes. */

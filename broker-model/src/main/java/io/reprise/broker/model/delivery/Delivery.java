@@ -15,4 +15,6 @@ public interface Delivery extends StoredMessage {
     default boolean doubted() {
         return false;
     }
+    /** Reports what the consumer threw, before the delivery is settled. Does nothing for a message that is on no endpoint. */
+    default void recordFailure(DeliveryFailure failure) {}
 }

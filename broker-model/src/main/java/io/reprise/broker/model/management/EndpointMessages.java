@@ -1,5 +1,6 @@
 package io.reprise.broker.model.management;
 
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,11 @@ public interface EndpointMessages {
     List<MessageView> after(long msgId, int limit);
 
     Optional<MessageView> message(long msgId);
+
+    /** Reads a message's properties and body without delivering it; empty if it is not on the endpoint. */
+    default Optional<Message> content(long msgId) {
+        throw new UnsupportedOperationException("content");
+    }
 
     /** How many there are. */
     long count();

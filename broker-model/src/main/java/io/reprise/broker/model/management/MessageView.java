@@ -1,6 +1,7 @@
 package io.reprise.broker.model.management;
 
 import io.reprise.broker.model.delivery.DeadLetter;
+import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import java.util.Optional;
 
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param delayedUntilMillis while it is delayed, until when, milliseconds of the epoch; else 0
  * @param heldReason while it is held, why, for people; else empty
  * @param deadLetter its first death, if it is on a dead message queue
+ * @param lastFailure what a consumer last threw for it, if known
  */
 public record MessageView(
         long msgId,
@@ -32,4 +34,36 @@ public record MessageView(
         MessageState state,
         long delayedUntilMillis,
         String heldReason,
-        Optional<DeadLetter> deadLetter) {}
+        Optional<DeadLetter> deadLetter,
+        Optional<DeliveryFailure> lastFailure) {
+
+    /** A message without a recorded exception. */
+    public MessageView(
+            long msgId,
+            ReplicationGroupMsgId replicationGroupMsgId,
+            String topic,
+            int sizeBytes,
+            int priority,
+            long spooledTimeMillis,
+            long expirationMillis,
+            int deliveryCount,
+            MessageState state,
+            long delayedUntilMillis,
+            String heldReason,
+            Optional<DeadLetter> deadLetter) {
+        this(
+                msgId,
+                replicationGroupMsgId,
+                topic,
+                sizeBytes,
+                priority,
+                spooledTimeMillis,
+                expirationMillis,
+                deliveryCount,
+                state,
+                delayedUntilMillis,
+                heldReason,
+                deadLetter,
+                Optional.empty());
+    }
+}

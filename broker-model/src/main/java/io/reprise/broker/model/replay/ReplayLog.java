@@ -33,6 +33,11 @@ public interface ReplayLog {
     /** The id before the first message taken in at this time or later, to page on with {@link #after}; the last id given if there is none. */
     long beforeTime(Instant time);
 
+    /** Counts the messages received at or after {@code from} and before {@code to}, without reading the database. */
+    default long count(Instant from, Instant to) {
+        throw new UnsupportedOperationException("count");
+    }
+
     /** A message with its properties and body; empty if the log does not hold it. */
     Optional<Message> message(long msgId);
 

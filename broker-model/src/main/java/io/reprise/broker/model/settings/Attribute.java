@@ -52,6 +52,11 @@ public final class Attribute<T> {
         return text;
     }
 
+    /** The unit of its values; empty if they have none. */
+    public String unit() {
+        return unit;
+    }
+
     /** The allowed values and their unit, for people. */
     public String allowed() {
         return type.allowed() + (unit.isEmpty() ? "" : " " + unit);

@@ -54,6 +54,9 @@ final class Presenter {
             LOG.log(Level.ERROR, "message " + delivery.msgId() + " could not be handed to the bean", e);
             attempt = Attempt.threw(e);
         }
+        if (attempt.failure() != null && !attempt.wasRefused()) {
+            delivery.recordFailure(BeanFailures.describe(attempt.failure()));
+        }
         Ending ending = settlement.end(delivery, attempt);
         outcomes.ended(delivery, ending);
         return ending;

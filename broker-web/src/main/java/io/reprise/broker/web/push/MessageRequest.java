@@ -7,7 +7,7 @@ import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.cloudevents.BinaryEvent;
 import io.reprise.broker.web.cloudevents.CloudEvent;
-import io.reprise.broker.web.receive.BodyJson;
+import io.reprise.broker.web.json.BodyJson;
 import io.reprise.broker.web.request.OriginalEncoding;
 import java.util.ArrayList;
 import java.util.List;

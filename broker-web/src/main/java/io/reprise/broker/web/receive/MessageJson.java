@@ -7,6 +7,7 @@ import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.cloudevents.CloudEvent;
 import io.reprise.broker.web.cloudevents.StructuredEvent;
+import io.reprise.broker.web.json.BodyJson;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.reprise.broker.web.request;
 
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,19 @@ public final class QueryParameters {
 
     public @Nullable String get(String name) {
         return given.getFirst(name);
+    }
+
+    /** A whole number from 1 to {@code max}; empty if it is absent or invalid. */
+    public Optional<Integer> positive(String name, int max, Problems problems) {
+        String text = get(name);
+        if (text == null) {
+            return Optional.empty();
+        }
+        if (text.matches("0*[1-9][0-9]{0,9}") && Long.parseLong(text) <= max) {
+            return Optional.of(Integer.parseInt(text));
+        }
+        problems.refuse("parameter " + name, "'" + text + "'", "1–" + max);
+        return Optional.empty();
     }
 
     /** In the order in which they were given; empty if it was not given. */

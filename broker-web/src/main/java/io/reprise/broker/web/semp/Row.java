@@ -9,4 +9,9 @@ import java.util.Map;
  * @param attributes by name: Boolean, Long or String
  * @param links by name, e.g. {@code uri}
  */
-public record Row(String name, Map<String, Object> attributes, Map<String, String> links) {}
+public record Row(String name, Map<String, Object> attributes, Map<String, String> links) {
+    /** The same row at another position in its collection. */
+    public Row named(String position) {
+        return new Row(position, attributes, links);
+    }
+}

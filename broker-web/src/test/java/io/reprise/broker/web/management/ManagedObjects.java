@@ -12,6 +12,7 @@ import io.reprise.broker.web.management.client.FlowResource;
 import io.reprise.broker.web.management.client.RejectionResource;
 import io.reprise.broker.web.management.endpoint.EndpointCollection;
 import io.reprise.broker.web.management.endpoint.MonitorEndpoints;
+import io.reprise.broker.web.management.message.MessageContentFields;
 import io.reprise.broker.web.management.message.MessageRows;
 import io.reprise.broker.web.management.message.SnapshotListing;
 import io.reprise.broker.web.management.object.ObjectCall;
@@ -58,7 +59,9 @@ public final class ManagedObjects {
                     "MsgVpn" + name + "Subscription",
                     figures(filters(collection.nameAttribute(), "subscriptionTopic")));
             objects.put("MonitorMsgVpn" + name + "TxFlow", figures(FlowResource.columns(collection)));
-            objects.put("MonitorMsgVpn" + name + "Msg", figures(MessageRows.columns(collection)));
+            objects.put(
+                    "MonitorMsgVpn" + name + "Msg",
+                    figures(MessageContentFields.addTo(MessageRows.columns(collection, true), true)));
         }
         objects.put("MsgVpnReplayLog", new ManagedObject(ReplayLogCall.columns(), ReplayLogAttributes.ALL.all()));
         objects.put(

@@ -1,6 +1,10 @@
 package io.reprise.broker.web.openapi;
 
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.web.security.Roles;
+import io.swagger.v3.oas.models.media.ArraySchema;
+import io.swagger.v3.oas.models.media.IntegerSchema;
+import io.swagger.v3.oas.models.media.Schema;
 import java.util.List;
 
 /** Descriptions of the resources under {@code SEMP/v2/config} and {@code monitor}. A new resource's methods get theirs here. */
@@ -218,11 +222,35 @@ final class ManagementOperations {
                 Description.of(
                                 "MonitorEndpoints.list",
                                 "Lists a VPN's {endpoints} with their statistics and replay state.")
+                        .with(List.of(
+                                Parameters.query(
+                                        "search", Parameters.text(), "Text that the name must contain, ignoring case."),
+                                Parameters.query(
+                                        "sort",
+                                        Parameters.words("name", "name", "depth", "age"),
+                                        "depth lists the most messages first, and age the oldest message first.")))
                         .list("MonitorMsgVpn{Endpoint}"),
                 Description.of("MonitorEndpoints.read", "A {endpoint}'s statistics and replay state.")
                         .object("MonitorMsgVpn{Endpoint}"),
                 Description.of("Messages.list", "Lists the messages on a {endpoint} by id.")
+                        .with(List.of(Parameters.query(
+                                "content",
+                                Parameters.flag(false),
+                                "Adds headers, properties and a preview. Requires the admin or browse role.")))
                         .list("MonitorMsgVpn{Endpoint}Msg"),
+                payload("Messages.payload", "a message on a {endpoint}"),
+                payload("LoggedMessages.payload", "a logged message"),
+                payload("Snapshots.payload", "a snapshot").refuses(ErrorCode.INVALID_TOPIC),
+                Description.of("LoggedMessages.timeline", "Counts the logged messages in equal intervals of time.")
+                        .with(List.of(
+                                Parameters.query(
+                                        "fromTime",
+                                        Parameters.text(),
+                                        "The first second. The default is the oldest message's."),
+                                Parameters.query("toTime", Parameters.text(), "The last second. The default is now."),
+                                Parameters.query(
+                                        "buckets", Parameters.whole(1, 500, 60), "Maximum number of intervals.")))
+                        .tells("ReplayLogTimeline"),
                 Description.of("Messages.read", "A message on a {endpoint}.").object("MonitorMsgVpn{Endpoint}Msg"),
                 Description.of("MonitorReplayLogs.list", "Lists the VPN's replay log with its statistics.")
                         .list("MonitorMsgVpnReplayLog"),
@@ -291,5 +319,31 @@ final class ManagementOperations {
                 .butNot("queues")
                 .butNot("topicEndpoints")
                 .butNot("subscriptions");
+    }
+
+    private static Description payload(String method, String of) {
+        return Description.of(
+                        method,
+                        "Downloads the payload of " + of + ". Operators and monitors also need the browse role.")
+                .with(List.of(Parameters.query(
+                        "maxBytes", Fields.whole(1, Integer.MAX_VALUE), "Returns only the first bytes.")))
+                .plain(
+                        "application/octet-stream",
+                        Parameters.text().format("binary"),
+                        "The body. Map and stream messages are JSON.",
+                        "")
+                .roles(Roles.ADMIN)
+                .refuses(ErrorCode.CORRUPT_BODY);
+    }
+
+    static Schema<?> timeline() {
+        return Fields.of("A histogram of the replay log.")
+                .number("fromTime", "The start of the first interval, in Unix seconds.")
+                .number("bucketSeconds", "The length of each interval.")
+                .add(
+                        "msgCounts",
+                        new ArraySchema().items(new IntegerSchema().format("int64")),
+                        "The messages in each interval.")
+                .schema();
     }
 }

@@ -50,13 +50,21 @@ final class ObjectSchemas {
     }
 
     private static Schema<?> ofSetting(Attribute<?> setting) {
-        return limited(setting.type())
-                .description(
-                        setting.text() + " Allowed: " + setting.allowed() + ". Default: " + defaultText(setting) + ".");
+        Schema<?> schema = limited(setting.type());
+        schema.addExtension("x-default", defaultValue(setting));
+        if (!setting.unit().isEmpty()) {
+            schema.addExtension("x-unit", setting.unit());
+        }
+        return schema.description(
+                setting.text() + " Allowed: " + setting.allowed() + ". Default: " + defaultText(setting) + ".");
     }
 
-    private static <T> String defaultText(Attribute<T> setting) {
-        Object value = setting.write(setting.defaultValue());
+    private static <T> Object defaultValue(Attribute<T> setting) {
+        return setting.write(setting.defaultValue());
+    }
+
+    private static String defaultText(Attribute<?> setting) {
+        Object value = defaultValue(setting);
         return value.equals("") ? "empty" : value.toString();
     }
 

@@ -26,6 +26,7 @@ final class OpenApiDocument {
     private OpenApiDocument() {
         schemas.putAll(Envelopes.all());
         schemas.putAll(ObjectSchemas.all());
+        schemas.put("ReplayLogTimeline", ManagementOperations.timeline());
         schemas.putAll(ActionOperations.schemas());
         schemas.putAll(DefinitionOperations.schemas());
         schemas.putAll(MessagingOperations.schemas());

@@ -25,7 +25,7 @@ public record EndpointListing(
         List<EndpointView> views = vpn.endpoints(kind, afterName, limit);
         List<Row> rows = new ArrayList<>(views.size());
         for (EndpointView view : views) {
-            addRow(rows, view);
+            unlessDeleted(() -> rows.add(toRow.apply(view)));
         }
         String lastName = views.isEmpty() ? "" : views.get(views.size() - 1).name();
         return new Piece(rows, lastName, views.size() < limit);
@@ -36,9 +36,9 @@ public record EndpointListing(
         return vpn.endpointCount(kind);
     }
 
-    private void addRow(List<Row> rows, EndpointView view) {
+    static void unlessDeleted(Runnable read) {
         try {
-            rows.add(toRow.apply(view));
+            read.run();
         } catch (BrokerException refusal) {
             if (refusal.code() != ErrorCode.NOT_FOUND) {
                 throw refusal;

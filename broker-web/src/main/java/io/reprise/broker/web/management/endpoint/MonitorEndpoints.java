@@ -36,8 +36,11 @@ public final class MonitorEndpoints {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam EndpointCall call) {
         VpnAdministration vpn = source.broker().administration(call.vpn());
+        EndpointListing all = new EndpointListing(vpn, call.kind(), columns(call), view -> row(call, vpn, view));
         return ListQuery.answer(
-                call.semp(), new EndpointListing(vpn, call.kind(), columns(call), view -> row(call, vpn, view)));
+                call.semp(),
+                EndpointSearch.PARAMETERS,
+                (parameters, problems) -> EndpointSearch.open(all, parameters, problems));
     }
 
     @GET

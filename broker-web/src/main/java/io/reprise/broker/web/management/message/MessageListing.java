@@ -4,22 +4,49 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.Listing;
 import io.reprise.broker.web.semp.Row;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Map;
 
 /** The messages of an endpoint, in the order of their ids, which are their names. */
-public record MessageListing(EndpointMessages messages, Columns columns, Function<MessageView, Row> toRow)
-        implements Listing {
+public record MessageListing(EndpointMessages messages, EndpointCall call, boolean withContent) implements Listing {
+    @Override
+    public Columns columns() {
+        return withContent ? MessageContentFields.addTo(searchable(), true) : searchable();
+    }
+
+    @Override
+    public Columns searchable() {
+        return MessageRows.columns(call.collection(), call.showsPayloads());
+    }
+
+    /** A damaged message is shown without its content, so that it can still be inspected. */
+    @Override
+    public Row complete(Row row) {
+        Map<String, Object> attributes = new LinkedHashMap<>(row.attributes());
+        try {
+            messages.content(msgId(row.name()))
+                    .ifPresent(message -> MessageContentFields.addTo(attributes, message, true));
+        } catch (BrokerException unreadable) {
+            if (unreadable.code() != ErrorCode.CORRUPT_BODY) {
+                throw unreadable;
+            }
+        }
+        return new Row(row.name(), attributes, row.links());
+    }
+
     @Override
     public Piece after(String afterName, int limit) {
         long afterMsgId = afterName.isEmpty() ? 0 : msgId(afterName);
         List<MessageView> views = messages.after(afterMsgId, limit);
         String lastName =
                 views.isEmpty() ? "" : Long.toString(views.get(views.size() - 1).msgId());
-        return new Piece(views.stream().map(toRow).toList(), lastName, views.size() < limit);
+        return new Piece(
+                views.stream().map(view -> MessageRows.row(call, view)).toList(), lastName, views.size() < limit);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.reprise.broker.web.management.message;
 
 import io.reprise.broker.model.delivery.DeadLetter;
+import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
@@ -10,12 +11,12 @@ import io.reprise.broker.web.semp.Row;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Messages as objects of the management API: times are unix seconds, payloads are not shown (spec 5.1, 5.4). Stateless. */
+/** Messages as objects of the management API: times are unix seconds. Content and exceptions need the right to see payloads (spec 5.1, 5.4). Stateless. */
 public final class MessageRows {
     private MessageRows() {}
 
-    public static Columns columns(EndpointCollection collection) {
-        return Columns.none()
+    public static Columns columns(EndpointCollection collection, boolean showsPayloads) {
+        Columns columns = Columns.none()
                 .and(VpnCall.VPN_NAME, String.class)
                 .and(collection.nameAttribute(), String.class)
                 .and("msgId", Long.class)
@@ -34,6 +35,9 @@ public final class MessageRows {
                 .and("deathEndpointName", String.class)
                 .and("deathTime", Long.class)
                 .and("deathCount", Long.class);
+        return showsPayloads
+                ? columns.and("lastExceptionClass", String.class).and("lastExceptionMessage", String.class)
+                : columns;
     }
 
     static Row row(EndpointCall call, MessageView message) {
@@ -64,10 +68,18 @@ public final class MessageRows {
         attributes.put(
                 "deathCount",
                 message.deadLetter().map(death -> (long) death.deliveryCount()).orElse(0L));
+        if (call.showsPayloads()) {
+            attributes.put(
+                    "lastExceptionClass",
+                    message.lastFailure().map(DeliveryFailure::exceptionClass).orElse(""));
+            attributes.put(
+                    "lastExceptionMessage",
+                    message.lastFailure().map(DeliveryFailure::message).orElse(""));
+        }
         String name = Long.toString(message.msgId());
         String uri = call.semp()
                 .link("monitor", "msgVpns", call.vpn(), call.collection().segment(), call.name(), "msgs", name);
-        return new Row(name, attributes, Map.of("uri", uri));
+        return new Row(name, attributes, Payloads.links(uri));
     }
 
     /** Rounded up: nothing is said to be over that is not. */

@@ -7,9 +7,9 @@ import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.management.ActionBody;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.security.Roles;
-import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
+import io.reprise.broker.web.semp.Row;
 import io.reprise.broker.web.semp.SempAnswers;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.BeanParam;
@@ -22,6 +22,8 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
+import java.util.Objects;
+import java.util.Set;
 
 /** The messages of one endpoint, and what operators do to one of them (spec 5.1). */
 @Path("SEMP/v2")
@@ -42,24 +44,41 @@ public final class Messages {
     @Path(MONITOR)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam EndpointCall call) {
-        return ListQuery.answer(
-                call.semp(),
-                new MessageListing(
-                        EndpointActions.messages(source, call),
-                        columns(call),
-                        message -> MessageRows.row(call, message)));
+        return ListQuery.answer(call.semp(), Set.of("content"), (parameters, problems) -> {
+            String content = Objects.requireNonNullElse(parameters.get("content"), "false");
+            if (content.equals("true")) {
+                Payloads.requireAccess(call);
+            } else if (!content.equals("false")) {
+                problems.refuse("parameter content", "'" + content + "'", "true, false");
+            }
+            return new MessageListing(EndpointActions.messages(source, call), call, content.equals("true"));
+        });
     }
 
     @GET
     @Path(MONITOR + "/{msgId}")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam EndpointCall call, @PathParam("msgId") String msgId) {
-        ObjectQuery query = ObjectQuery.read(call.semp(), columns(call));
-        MessageView message = EndpointActions.messages(source, call)
+        MessageListing listing = new MessageListing(EndpointActions.messages(source, call), call, call.showsPayloads());
+        ObjectQuery query = ObjectQuery.read(call.semp(), listing.columns());
+        MessageView message = listing.messages()
                 .message(MessageListing.msgId(msgId))
                 .orElseThrow(() ->
                         new BrokerException(ErrorCode.NOT_FOUND, "message " + msgId + " is not on " + call.subject()));
-        return query.answer(MessageRows.row(call, message)).build();
+        Row row = MessageRows.row(call, message);
+        return query.answer(listing.withContent() ? listing.complete(row) : row).build();
+    }
+
+    @GET
+    @Path(MONITOR + "/{msgId}/payload")
+    @Produces(MediaType.WILDCARD)
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response payload(@BeanParam EndpointCall call, @PathParam("msgId") String text) {
+        long msgId = MessageListing.msgId(text);
+        return Payloads.answer(
+                call,
+                "message " + msgId + " on " + call.subject(),
+                () -> EndpointActions.messages(source, call).content(msgId));
     }
 
     @PUT
@@ -84,9 +103,5 @@ public final class Messages {
                         ErrorCode.INVALID_PARAMETER, "action '" + action + "'", "unknown", "retry, delete, release");
         }
         return SempAnswers.done(call.semp());
-    }
-
-    private static Columns columns(EndpointCall call) {
-        return MessageRows.columns(call.collection());
     }
 }

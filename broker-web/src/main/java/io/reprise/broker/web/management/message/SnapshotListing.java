@@ -71,7 +71,7 @@ public record SnapshotListing(VpnCall call, MessageVpn vpn, VpnAdministration ad
         attributes.put("spooledTime", view.takenInMillis() / 1_000);
         attributes.put("inMemory", view.inMemory());
         String uri = call.link("monitor", SEGMENT, view.subject());
-        return new Row(view.subject(), attributes, Map.of("uri", uri));
+        return new Row(view.subject(), attributes, Payloads.links(uri));
     }
 
     /** Without what is read if the snapshot is gone meanwhile. */

@@ -2,6 +2,7 @@ package io.reprise.broker.web.management.message;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.web.broker.BrokerSource;
@@ -55,6 +56,17 @@ public final class Snapshots {
                 .map(listing::row)
                 .orElseThrow(() -> missing(call.vpn(), subject));
         return query.answer(listing.complete(row)).build();
+    }
+
+    @GET
+    @Path(COLLECTION + "/{subject}/payload")
+    @Produces(MediaType.WILDCARD)
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response payload(@BeanParam VpnCall call, @PathParam("subject") String subject) {
+        return Payloads.answer(
+                call,
+                "snapshot of subject '" + subject + "'",
+                () -> listing(call).vpn().live().snapshot(TopicName.of(subject)).map(LiveMessage::message));
     }
 
     /** Deletes a snapshot; what was delivered stays with whoever has it. */

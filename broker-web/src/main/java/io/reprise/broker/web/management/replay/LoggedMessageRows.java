@@ -6,6 +6,7 @@ import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.management.message.MessageContentFields;
 import io.reprise.broker.web.management.message.MessageListing;
 import io.reprise.broker.web.management.message.MessageRows;
+import io.reprise.broker.web.management.message.Payloads;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.Row;
 import java.util.LinkedHashMap;
@@ -57,7 +58,7 @@ public record LoggedMessageRows(ReplayLogCall call, ReplayLog log, boolean shows
         attributes.put("spooledTime", message.spooledTimeMillis() / 1_000);
         attributes.put("expiryTime", MessageRows.seconds(message.expirationMillis()));
         String name = Long.toString(message.msgId());
-        return new Row(name, attributes, Map.of("uri", call.linkOfLog("monitor", call.name(), SEGMENT, name)));
+        return new Row(name, attributes, Payloads.links(call.linkOfLog("monitor", call.name(), SEGMENT, name)));
     }
 
     /** With what has to be read; without it if the message has left the log meanwhile. */

@@ -3,9 +3,11 @@ package io.reprise.broker.web.management.replay;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.management.message.MessageListing;
+import io.reprise.broker.web.management.message.Payloads;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
@@ -68,6 +70,31 @@ public final class LoggedMessages {
                 .orElseThrow(() ->
                         new BrokerException(ErrorCode.NOT_FOUND, "message " + msgId + " is not in " + call.subject()));
         return query.answer(rows.complete(row)).build();
+    }
+
+    @GET
+    @Path(COLLECTION + "/{msgId}/payload")
+    @Produces(MediaType.WILDCARD)
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response payload(@BeanParam ReplayLogCall call, @PathParam("msgId") String text) {
+        long msgId = MessageListing.msgId(text);
+        return Payloads.answer(
+                call,
+                "message " + msgId + " in " + call.subject(),
+                () -> log(call).message(msgId));
+    }
+
+    @GET
+    @Path("monitor/msgVpns/{vpn}/" + ReplayLogCall.SEGMENT + "/{name}/timeline")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response timeline(@BeanParam ReplayLogCall call) {
+        return LogTimeline.answer(call.semp(), log(call), clock);
+    }
+
+    private ReplayLog log(ReplayLogCall call) {
+        VpnAdministration vpn = source.broker().administration(call.vpn());
+        call.existing(vpn);
+        return vpn.replayLog();
     }
 
     private static LoggedMessageRows rows(ReplayLogCall call, VpnAdministration vpn, SecurityContext caller) {

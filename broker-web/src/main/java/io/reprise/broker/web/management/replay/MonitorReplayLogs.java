@@ -100,7 +100,7 @@ public final class MonitorReplayLogs {
         return new Row(
                 view.name(),
                 attributes,
-                call.linksOfLog(List.of(ReplayLogCall.FILTERS, "msgs"), "monitor", view.name()));
+                call.linksOfLog(List.of(ReplayLogCall.FILTERS, "msgs", "timeline"), "monitor", view.name()));
     }
 
     /** Empty where there is no such message. */

@@ -1,11 +1,10 @@
-package io.reprise.broker.web.receive;
+package io.reprise.broker.web.json;
 
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.TypedValues;
 import io.reprise.broker.model.message.WireReader;
-import io.reprise.broker.web.json.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -26,7 +25,7 @@ public final class BodyJson {
     private BodyJson() {}
 
     /** Adds {@code bodyKind}, {@code body} and, where the body is in Base64, {@code encoding}. */
-    static void put(Map<String, @Nullable Object> json, Message message) {
+    public static void put(Map<String, @Nullable Object> json, Message message) {
         BodyKind kind = message.bodyKind();
         json.put("bodyKind", kind.name().toLowerCase(Locale.ROOT));
         switch (kind) {
@@ -62,7 +61,7 @@ public final class BodyJson {
     }
 
     /** User properties by name. */
-    static Map<String, @Nullable Object> map(Map<String, ? extends @Nullable Object> values) {
+    public static Map<String, @Nullable Object> map(Map<String, ? extends @Nullable Object> values) {
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
         values.forEach((name, value) -> json.put(name, value(value)));
         return json;

@@ -1,0 +1,41 @@
+package io.reprise.broker.engine.deliver;
+
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.model.delivery.DeliveryFailure;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last exception of each message that recently failed on one endpoint. It is kept in memory only, and becomes
+ * durable when the message is dead-lettered. Thread-safe.
+ */
+public final class RecentFailures {
+    private static final int MAX_MESSAGES = 1_000;
+
+    private final Map<Long, DeliveryFailure> byMsgId = new LinkedHashMap<>();
+
+    synchronized void record(long msgId, DeliveryFailure failure) {
+        byMsgId.remove(msgId);
+        byMsgId.put(msgId, failure);
+        if (byMsgId.size() > MAX_MESSAGES) {
+            byMsgId.remove(byMsgId.keySet().iterator().next());
+        }
+    }
+
+    /**
+     * Returns the message's last exception here, or else the one it was dead-lettered with.
+     *
+     * @param attempts its deliveries here; a replayed copy starts at 0 and has the id of the original
+     */
+    public synchronized @Nullable DeliveryFailure of(MessageSlot slot, int attempts) {
+        DeliveryFailure recent = attempts == 0 ? null : byMsgId.get(slot.msgId());
+        return recent != null || slot.alias() == null ? recent : slot.alias().failure();
+    }
+
+    /** An upper bound on what the message's exception adds to a log entry. */
+    public int maxStoredBytes(MessageSlot slot) {
+        DeliveryFailure failure = of(slot, 1);
+        return failure == null ? 0 : failure.maxStoredBytes();
+    }
+}

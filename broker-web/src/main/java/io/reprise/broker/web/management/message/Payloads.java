@@ -1,0 +1,61 @@
+package io.reprise.broker.web.management.message;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.web.json.BodyJson;
+import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.request.Problems;
+import io.reprise.broker.web.request.QueryParameters;
+import io.reprise.broker.web.security.Roles;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Answers requests for the payload of a queued, logged or retained message. */
+public final class Payloads {
+    private static final String MAX_BYTES = "maxBytes";
+
+    private Payloads() {}
+
+    /**
+     * Returns the body as a download, with map and stream messages as JSON. The publisher's content type is never
+     * used, because a browser would run an HTML payload in the console's origin.
+     *
+     * @param subject names the message if it does not exist
+     */
+    public static Response answer(VpnCall call, String subject, Supplier<Optional<Message>> lookup) {
+        requireAccess(call);
+        Problems problems = new Problems();
+        int maxBytes = QueryParameters.read(call.semp().parameters(), Set.of(MAX_BYTES), problems)
+                .positive(MAX_BYTES, Integer.MAX_VALUE, problems)
+                .orElse(Integer.MAX_VALUE);
+        problems.throwIfAny();
+        Message message =
+                lookup.get().orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, subject + " does not exist"));
+        byte[] body = BodyJson.typedText(message).orElseGet(message::body);
+        return Response.ok(
+                        body.length > maxBytes ? Arrays.copyOf(body, maxBytes) : body,
+                        MediaType.APPLICATION_OCTET_STREAM_TYPE)
+                .header("Content-Disposition", "attachment")
+                .header("X-Content-Type-Options", "nosniff")
+                .header("Cache-Control", "no-store")
+                .build();
+    }
+
+    /** The links of a message whose own address is given. */
+    public static Map<String, String> links(String uri) {
+        return Map.of("uri", uri, "payloadUri", uri + "/payload");
+    }
+
+    static void requireAccess(VpnCall call) {
+        if (!call.showsPayloads()) {
+            throw new BrokerException(
+                    ErrorCode.ACCESS_DENIED, "reading message content requires the role " + Roles.BROWSE);
+        }
+    }
+}
