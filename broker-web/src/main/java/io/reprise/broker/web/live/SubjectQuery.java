@@ -66,7 +66,7 @@ final class SubjectQuery {
     List<String> subjects() {
         List<String> texts = given.all(SUBJECT);
         if (texts.isEmpty()) {
-            problems.add(ErrorCode.MISSING_PARAMETER, "parameter subject is missing; allowed: an absolute subject");
+            problems.add(ErrorCode.MISSING_PARAMETER, "parameter subject is missing; allowed: a topic");
         }
         return texts;
     }

@@ -5,14 +5,8 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 
-/**
- * Subjects and filters of subjects as these paths take them (spec 1.3): absolute, without an empty segment and without a slash at the
- * end. Stateless.
- */
+/** Subjects and filters as these paths take them: any topic except the reserved ones that address queues. Stateless. */
 final class SubjectText {
-    private static final String ALLOWED =
-            "a leading /, then segments of one character and more separated by single /, as in /Stocks/NYSE/IBM";
-
     private SubjectText() {}
 
     /**
@@ -21,7 +15,7 @@ final class SubjectText {
      * @throws BrokerException INVALID_TOPIC
      */
     static TopicName subject(String text) {
-        requireAbsolute(text);
+        requireUnreserved(text);
         return TopicName.of(text);
     }
 
@@ -31,7 +25,7 @@ final class SubjectText {
      * @throws BrokerException INVALID_TOPIC
      */
     static TopicFilter filter(String text) {
-        requireAbsolute(text);
+        requireUnreserved(text);
         return TopicFilter.ofDirectSubscriber(text);
     }
 
@@ -49,15 +43,12 @@ final class SubjectText {
     }
 
     private static boolean hasWildcard(String text) {
-        return text.endsWith("/>") || text.endsWith("*") || text.contains("*/");
+        return text.equals(">") || text.endsWith("/>") || text.endsWith("*") || text.contains("*/");
     }
 
-    private static void requireAbsolute(String text) {
-        if (!text.startsWith("/") || text.length() == 1) {
-            throw refused(text, "is not absolute", ALLOWED);
-        }
-        if (text.endsWith("/") || text.contains("//")) {
-            throw refused(text, "has an empty segment", ALLOWED);
+    private static void requireUnreserved(String text) {
+        if (text.startsWith(TopicName.RESERVED_PREFIX)) {
+            throw refused(text, "is reserved", "topics that do not start with " + TopicName.RESERVED_PREFIX);
         }
     }
 

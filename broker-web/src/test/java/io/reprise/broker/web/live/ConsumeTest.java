@@ -161,8 +161,7 @@ class ConsumeTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             rest/consume                                     | 400 missing-parameter
-            rest/consume?subject=a                           | 400 invalid-topic
-            rest/consume?subject=/a/                         | 400 invalid-topic
+            rest/consume?subject=%23P2P                      | 400 invalid-topic
             rest/consume?subject=/a/*&history=1              | 400 invalid-topic
             rest/consume?subject=/a/%3E&epoch=1&seq=1        | 400 invalid-topic
             rest/consume?subject=/a&history=-1               | 400 invalid-parameter

@@ -24,6 +24,15 @@ class ProduceTest {
     @RegisterExtension
     final HttpServer server = new HttpServer();
 
+    @ParameterizedTest
+    @ValueSource(strings = {"a/b", "a", "/", "/a//b", "/a/"})
+    void acceptsEveryMqttTopic(String subject) {
+        server.as("client").post("rest/produce?subject=" + subject, "x");
+
+        assertThat(server.as("client").get("rest/consume?subject=" + subject).text())
+                .contains("\"content\":\"x\"");
+    }
+
     @Test
     void storesRetainedTextByDefault() {
         Answer answer = server.as("client").post(PRODUCE, "142 €");
@@ -149,10 +158,6 @@ class ProduceTest {
     @CsvSource(delimiter = '|', textBlock = """
             rest/produce                                | missing-parameter
             rest/produce?subject=                       | invalid-topic
-            rest/produce?subject=Stocks                 | invalid-topic
-            rest/produce?subject=/                      | invalid-topic
-            rest/produce?subject=/a//b                  | invalid-topic
-            rest/produce?subject=/a/                    | invalid-topic
             rest/produce?subject=%23P2P/QUE/q           | invalid-topic
             rest/produce?subject=/a%00                  | invalid-topic
             rest/produce?subject=/a&subject=/b          | invalid-parameter
@@ -198,7 +203,7 @@ class ProduceTest {
 
         assertThat(server.as("monitor").delete("rest/snapshot?subject=/a").status())
                 .isEqualTo(403);
-        assertThat(server.as("client").delete("rest/snapshot?subject=a").status())
+        assertThat(server.as("client").delete("rest/snapshot?subject=%23P2P").status())
                 .isEqualTo(400);
         assertThat(server.as("client")
                         .delete("rest/snapshot?subject=/a&force=1")

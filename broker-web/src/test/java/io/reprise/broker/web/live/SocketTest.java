@@ -174,7 +174,7 @@ class SocketTest {
             {'id':1}                                                    | missing-parameter
             {'type':'ping'}                                             | invalid-parameter
             {'type':'subscribe'}                                        | missing-parameter
-            {'type':'subscribe','subject':'a'}                          | invalid-topic
+            {'type':'subscribe','subject':'' }                          | invalid-topic
             {'type':'subscribe','subject':['/a']}                       | invalid-parameter
             {'type':'subscribe','subject':'/a','since':1}               | invalid-parameter
             {'type':'subscribe','subject':'/a','history':-1}            | invalid-parameter
@@ -185,7 +185,7 @@ class SocketTest {
             {'type':'publish','subject':'/a','content':''}              | invalid-parameter
             {'type':'publish','subject':'/a','content':'x','encoding':'hex'} | invalid-parameter
             {'type':'publish','subject':'/a','content':'!','encoding':'base64'} | invalid-parameter
-            {'type':'publish','subject':'/a/','content':'x'}            | invalid-topic
+            {'type':'publish','subject':'#P2P','content':'x'}            | invalid-topic
             """)
     void refusesAFrameAndStaysOpen(String frame, String code) throws Exception {
         try (SocketClient client = SocketClient.open(server.as("client"), "")) {

@@ -279,9 +279,8 @@ class SubscribeTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             rest/subscribe                             | 400 missing-parameter
-            rest/subscribe?subject=a                   | 400 invalid-topic
-            rest/subscribe?subject=/a/                 | 400 invalid-topic
-            rest/subscribe?subject=/a&subject=b        | 400 invalid-topic
+            rest/subscribe?subject=%23P2P              | 400 invalid-topic
+            rest/subscribe?subject=/a&subject=%23P2P   | 400 invalid-topic
             rest/subscribe?subject=/a&history=-1       | 400 invalid-parameter
             rest/subscribe?subject=/a&history=1&history=2 | 400 invalid-parameter
             rest/subscribe?subject=/a&conflate=1.5     | 400 invalid-parameter

@@ -108,7 +108,7 @@ final class Parameters {
     }
 
     static Parameter subject() {
-        return required(query("subject", text(), "The subject, absolute: /Stocks/NYSE/IBM.")
+        return required(query("subject", text(), "The subject, such as /Stocks/NYSE/IBM.")
                 .example("/Stocks/NYSE/IBM"));
     }
 }

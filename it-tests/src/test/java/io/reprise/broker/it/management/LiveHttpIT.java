@@ -308,9 +308,7 @@ class LiveHttpIT extends ManagementSuite {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            POST   | rest/produce?subject=it                       | client  | 400 invalid-topic
-            POST   | rest/produce?subject=/it/x/                   | client  | 400 invalid-topic
-            POST   | rest/produce?subject=/it//x                   | client  | 400 invalid-topic
+            POST   | rest/produce?subject=%23P2P                   | client  | 400 invalid-topic
             POST   | rest/produce?subject=/it/x&ttl=1              | client  | 400 invalid-parameter
             POST   | rest/produce?subject=/it/x&vpn=none           | client  | 404 not-found
             POST   | rest/produce?subject=/it/x                    | monitor | 403 access-denied
@@ -318,11 +316,11 @@ class LiveHttpIT extends ManagementSuite {
             GET    | rest/consume?subject=/it/x&history=x          | client  | 400 invalid-parameter
             GET    | rest/consume?subject=/it/x&epoch=1            | client  | 400 missing-parameter
             GET    | rest/consume?subject=/it/x                    | monitor | 403 access-denied
-            GET    | rest/subscribe?subject=it                     | client  | 400 invalid-topic
+            GET    | rest/subscribe?subject=%23P2P                 | client  | 400 invalid-topic
             GET    | rest/subscribe?subject=/it/x&conflate=-1      | client  | 400 invalid-parameter
             GET    | rest/subscribe?subject=/it/x                  | monitor | 403 access-denied
             GET    | rest/subscribe                                | client  | 400 missing-parameter
-            DELETE | rest/snapshot?subject=it                      | client  | 400 invalid-topic
+            DELETE | rest/snapshot?subject=%23P2P                  | client  | 400 invalid-topic
             DELETE | rest/snapshot?subject=/it/x                   | monitor | 403 access-denied
             GET    | rest/ws                                       | client  | 426 invalid-parameter
             GET    | rest/ws                                       | monitor | 403 access-denied
