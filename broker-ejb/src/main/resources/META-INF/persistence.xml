@@ -21,6 +21,7 @@
     <class>io.reprise.broker.model.store.EndpointTotal</class>
     <class>io.reprise.broker.model.store.DeliveryNote</class>
     <class>io.reprise.broker.model.store.PublisherSequence</class>
+    <class>io.reprise.broker.model.store.ClientSessionRow</class>
     <class>io.reprise.broker.model.store.PreparedBranch</class>
     <class>io.reprise.broker.model.store.EntryBlock</class>
     <exclude-unlisted-classes>true</exclude-unlisted-classes>

@@ -51,7 +51,7 @@ final class EndpointImport {
     }
 
     private static boolean isPrunable(EndpointConfig endpoint) {
-        return !endpoint.isTemporary() && !isDeadMessageQueue(endpoint);
+        return !endpoint.belongsToSession() && !isDeadMessageQueue(endpoint);
     }
 
     private static boolean isDeadMessageQueue(EndpointConfig endpoint) {

@@ -20,7 +20,7 @@ public final class VpnExport {
         List<EndpointDefinition> endpoints = new ArrayList<>();
         for (EndpointKind kind : EndpointKind.values()) {
             directory.page(kind, "", Integer.MAX_VALUE).stream()
-                    .filter(endpoint -> !endpoint.isTemporary())
+                    .filter(endpoint -> !endpoint.belongsToSession())
                     .map(endpoint -> new EndpointDefinition(
                             kind, endpoint.name(), endpoint.settings(), List.copyOf(endpoint.subscriptions())))
                     .forEach(endpoints::add);

@@ -77,4 +77,11 @@ public final class DraftSubjects {
         draft.remove(ref, reason);
         return true;
     }
+
+    /** Called after a message is placed. One that deletes the snapshot first replaces it, so an older direct one cannot come back. */
+    public void applyDeletion(Message placed, Draft draft) {
+        if (placed.deletesSnapshot()) {
+            removeSnapshot(head(placed.topic().text()), Removal.PURGED, draft);
+        }
+    }
 }

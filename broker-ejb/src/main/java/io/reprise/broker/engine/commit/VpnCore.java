@@ -23,6 +23,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.session.SessionRecords;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
@@ -154,6 +155,10 @@ public final class VpnCore {
     /** Which entries the log holds; any thread. */
     public EntryIndex entries() {
         return state.entries();
+    }
+
+    public SessionRecords sessionRecords() {
+        return state.sessions();
     }
 
     public MessageReader reader() {

@@ -112,6 +112,11 @@ public final class EngineDelivery implements Delivery {
     }
 
     @Override
+    public int replay() {
+        return AckRef.replayOf(ref.generation());
+    }
+
+    @Override
     public long msgId() {
         return ref.msgId();
     }

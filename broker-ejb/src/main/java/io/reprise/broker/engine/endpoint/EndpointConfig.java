@@ -39,6 +39,16 @@ public record EndpointConfig(
         return EndpointName.isTemporary(name);
     }
 
+    /** Whether it exists only for client sessions, and so is no part of the VPN's definition. */
+    public boolean belongsToSession() {
+        return isTemporary() || EndpointName.isMqtt(name);
+    }
+
+    /** An MQTT session gets direct messages live, so its queue takes none. */
+    public boolean takesDirect() {
+        return !EndpointName.isMqtt(name) || name.startsWith(EndpointName.MQTT_SHARE_PREFIX);
+    }
+
     /** What it attracts: a queue also what is sent to it by name [spec 1.4]. */
     public List<TopicFilter> attracts() {
         if (kind != EndpointKind.QUEUE) {

@@ -41,7 +41,7 @@ public record CallScope(FeatureHost host, Caller caller, LocalVpn vpn, ClientAcc
         VpnCore core = core();
         EndpointConfig endpoint = core.endpoint(kind, name);
         access.requirePermission(core.directory(), endpoint, wanted);
-        if (endpoint.isTemporary()) {
+        if (endpoint.belongsToSession()) {
             requireSubscribe(endpoint.subscriptions());
         }
         return endpoint;

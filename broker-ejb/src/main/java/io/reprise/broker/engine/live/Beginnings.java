@@ -110,7 +110,7 @@ final class Beginnings {
     }
 
     private static void addSnapshot(List<Chosen> chosen, Subject subject, LiveLimits limits, long nowMillis) {
-        if (subject.hasSnapshot() && !limits.isSnapshotExpired(subject.snapshotMillis, nowMillis)) {
+        if (subject.hasVisibleSnapshot() && !limits.isSnapshotExpired(subject.snapshotMillis, nowMillis)) {
             chosen.add(Beginning.Snapshot.of(subject));
         }
     }

@@ -146,4 +146,10 @@ final class Content {
     LiveMessage asLive(Message read, SubjectPosition head) {
         return new LiveMessage(read, guaranteed, position, head, takenInMillis);
     }
+
+    /** Whether it is a direct message that deletes its subject's snapshot. */
+    boolean deletesSnapshot() {
+        Message known = message;
+        return known != null && known.deletesSnapshot();
+    }
 }

@@ -30,7 +30,7 @@ final class LiveLoop {
     private List<Heard> taken = List.of();
 
     private int next;
-    private List<LiveStream> toSignal = new ArrayList<>();
+    private List<Subscriber> toSignal = new ArrayList<>();
 
     /** @param afterwards is run when some were handled */
     LiveLoop(Inbox inbox, Executor executor, Consumer<Heard> handler, Runnable afterwards) {
@@ -51,13 +51,13 @@ final class LiveLoop {
     }
 
     /** A stream that is to be signalled when this step is done. Within the loop. */
-    void signal(LiveStream stream) {
+    void signal(Subscriber stream) {
         toSignal.add(stream);
     }
 
     /** Asks, when all that waits now is done. The caller's thread. */
     <T> T ask(Supplier<T> question) {
-        List<LiveStream> signalled;
+        List<Subscriber> signalled;
         T answer;
         lock.lock();
         try {
@@ -69,12 +69,12 @@ final class LiveLoop {
             signalled = takeSignals();
             lock.unlock();
         }
-        signalled.forEach(LiveStream::signal);
+        signalled.forEach(Subscriber::signal);
         return answer;
     }
 
     private void run() {
-        List<LiveStream> signalled;
+        List<Subscriber> signalled;
         boolean isMore;
         lock.lock();
         try {
@@ -83,16 +83,16 @@ final class LiveLoop {
         } finally {
             lock.unlock();
         }
-        signalled.forEach(LiveStream::signal);
+        signalled.forEach(Subscriber::signal);
         if (isMore) {
             wake();
         }
     }
 
-    private List<LiveStream> takeSignals() {
+    private List<Subscriber> takeSignals() {
         afterwards.run();
         // The result is iterated after the lock is released, when another thread may already be adding signals.
-        List<LiveStream> signalled = toSignal;
+        List<Subscriber> signalled = toSignal;
         toSignal = new ArrayList<>();
         return signalled;
     }

@@ -21,9 +21,11 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +63,7 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
         this.loop = new LiveLoop(inbox, parts.executor(), state::hear, this::measure);
     }
 
-    private void signal(LiveStream stream) {
+    private void signal(Subscriber stream) {
         loop.signal(stream);
     }
 
@@ -323,5 +325,15 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
         public void releaseLater(LiveStream stream, long intervalMillis) {
             parts.timer().after(intervalMillis, stream::release);
         }
+    }
+
+    /**
+     * Opens a tap for a client.
+     *
+     * @param check throws if the client may not subscribe to a filter
+     */
+    public Tap openTap(Runnable ready, ClientTally client, Consumer<TopicFilter> check) {
+        requireServed();
+        return new Tap(loop, state, host, ready, client, check);
     }
 }

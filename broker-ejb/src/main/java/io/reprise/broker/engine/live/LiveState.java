@@ -11,6 +11,7 @@ import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.topic.TopicFilter;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,7 @@ final class LiveState {
     private final InstantSource clock;
 
     /** Takes streams that are to be signalled. */
-    private final Consumer<LiveStream> signals;
+    private final Consumer<Subscriber> signals;
 
     private final Subjects subjects;
     private final Subscriptions subscriptions;
@@ -38,7 +39,7 @@ final class LiveState {
     private long lastOrder;
     private @Nullable String endReason;
 
-    LiveState(LiveCounters counters, Supplier<LiveLimits> settings, InstantSource clock, Consumer<LiveStream> signals) {
+    LiveState(LiveCounters counters, Supplier<LiveLimits> settings, InstantSource clock, Consumer<Subscriber> signals) {
         this.counters = counters;
         this.settings = settings;
         this.clock = clock;
@@ -172,7 +173,7 @@ final class LiveState {
         Content content = Content.direct(message, SubjectPosition.NONE, takenInMillis);
         Update update = new Update(++lastOrder, topic, content, SubjectPosition.NONE, lastMsgId);
         subscriptions.forEach(receivers(topic, subjects.known(topic)), stream -> {
-            if (stream.start() instanceof LiveStart.Nothing) {
+            if (stream.wantsRetransmissions()) {
                 offer(stream, update);
             }
         });
@@ -221,7 +222,18 @@ final class LiveState {
         }
     }
 
-    void leave(LiveStream stream) {
+    /** Changes a tap's filters and selects snapshots, with no message in between. */
+    Beginning refilter(Tap tap, Runnable setFilters, List<TopicFilter> snapshotsOf) {
+        subscriptions.remove(tap);
+        setFilters.run();
+        subscriptions.add(tap);
+        if (endReason != null) {
+            end(tap, endReason);
+        }
+        return beginnings.choose(snapshotsOf, new LiveStart.Snapshot(), lastMsgId, settings.get(), clock.millis());
+    }
+
+    void leave(Subscriber stream) {
         subscriptions.remove(stream);
     }
 
@@ -235,14 +247,14 @@ final class LiveState {
         subscriptions.all().forEach(stream -> end(stream, reason));
     }
 
-    private void end(LiveStream stream, String reason) {
+    private void end(Subscriber stream, String reason) {
         subscriptions.remove(stream);
         if (stream.end(reason)) {
             signals.accept(stream);
         }
     }
 
-    private void endSlow(LiveStream stream) {
+    private void endSlow(Subscriber stream) {
         counters.slowEnded.increment();
         end(stream, "did not keep up: too many guaranteed messages wait for all live subscribers");
     }
@@ -251,7 +263,7 @@ final class LiveState {
         return subscriptions.count() == 0 ? EndpointIds.none() : subscriptions.match(topic, known);
     }
 
-    private void offer(LiveStream stream, Update update) {
+    private void offer(Subscriber stream, Update update) {
         switch (stream.offer(update)) {
             case QUIETLY -> {}
             case SIGNAL -> signals.accept(stream);
@@ -274,7 +286,7 @@ final class LiveState {
 
     Optional<SnapshotView> snapshotView(String topic) {
         return Optional.ofNullable(subjects.known(topic))
-                .filter(Subject::hasSnapshot)
+                .filter(Subject::hasVisibleSnapshot)
                 .map(LiveState::view);
     }
 
@@ -286,7 +298,7 @@ final class LiveState {
     Beginning.@Nullable Snapshot snapshot(String topic) {
         Subject subject = subjects.known(topic);
         boolean isThere = subject != null
-                && subject.hasSnapshot()
+                && subject.hasVisibleSnapshot()
                 && !settings.get().isSnapshotExpired(subject.snapshotMillis, clock.millis());
         return subject != null && isThere ? Beginning.Snapshot.of(subject) : null;
     }

@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A live subscription: filled by the loop, emptied by its subscriber's thread, which does the reading. Thread-safe: guarded by its own
  * monitor, which is never held while something is read or anybody is called.
  */
-final class LiveStream implements LiveSubscription, Revocable {
-    static final int NOWHERE = -1;
+final class LiveStream extends Subscriber implements LiveSubscription, Revocable {
 
     private static final System.Logger LOG = System.getLogger(LiveStream.class.getName());
 
@@ -36,9 +35,6 @@ final class LiveStream implements LiveSubscription, Revocable {
     private final StreamBuffer buffer;
     private final boolean isConflated;
 
-    /** The loop's. */
-    private int id = NOWHERE;
-
     private State state = State.ALIVE;
     private String endReason = "";
     private @Nullable Beginning beginning;
@@ -56,6 +52,7 @@ final class LiveStream implements LiveSubscription, Revocable {
         client.subscribed();
     }
 
+    @Override
     List<TopicFilter> filters() {
         return request.filters();
     }
@@ -68,12 +65,9 @@ final class LiveStream implements LiveSubscription, Revocable {
         return request.clientName();
     }
 
-    int id() {
-        return id;
-    }
-
-    void joined(int newId) {
-        id = newId;
+    @Override
+    boolean wantsRetransmissions() {
+        return start() instanceof LiveStart.Nothing;
     }
 
     synchronized boolean isAlive() {
@@ -88,16 +82,7 @@ final class LiveStream implements LiveSubscription, Revocable {
         return state == State.ALIVE && hasSomething();
     }
 
-    /** How a message was taken. */
-    enum Taken {
-        /** There is nothing to do. */
-        QUIETLY,
-        /** It is to be signalled. */
-        SIGNAL,
-        /** There is no room for it, and it may not be lost: the stream has ended, and is to be signalled. */
-        ENDED
-    }
-
+    @Override
     Taken offer(Update update) {
         boolean starts;
         Taken taken;
@@ -143,6 +128,7 @@ final class LiveStream implements LiveSubscription, Revocable {
     }
 
     /** Ends it; what is there can still be polled. Whether that was new; then it is to be signalled. */
+    @Override
     synchronized boolean end(String reason) {
         if (state != State.ALIVE) {
             return false;
@@ -166,6 +152,7 @@ final class LiveStream implements LiveSubscription, Revocable {
     }
 
     /** Tells its subscriber that there is something. Without any lock. */
+    @Override
     void signal() {
         try {
             ready.run();

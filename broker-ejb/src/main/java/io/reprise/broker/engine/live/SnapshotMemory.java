@@ -36,7 +36,10 @@ final class SnapshotMemory {
 
     /** Subjects with a snapshot whose topics come after {@code afterTopic}, in the order of topics, at most so many. */
     List<Subject> after(String afterTopic, int limit) {
-        return byTopic.tailMap(afterTopic, false).values().stream().limit(limit).toList();
+        return byTopic.tailMap(afterTopic, false).values().stream()
+                .filter(Subject::hasVisibleSnapshot)
+                .limit(limit)
+                .toList();
     }
 
     /** The subject whose snapshot on disk this is; null if it is none. */

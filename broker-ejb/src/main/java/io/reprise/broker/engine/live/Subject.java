@@ -48,6 +48,12 @@ final class Subject {
         return snapshotMsgId != 0 || content != null;
     }
 
+    /** A direct deletion holds the snapshot's place until it is written, and is never served. */
+    boolean hasVisibleSnapshot() {
+        Content held = content;
+        return held == null ? snapshotMsgId != 0 : !held.deletesSnapshot();
+    }
+
     int keptCount() {
         return kept == null ? 0 : kept.size();
     }

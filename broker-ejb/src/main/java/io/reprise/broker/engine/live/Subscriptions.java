@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Who gets a live message: by its subject who named it, by a trie who subscribed with wildcards, each once. The loop's alone. */
 final class Subscriptions {
     private final Subjects subjects;
-    private final List<@Nullable LiveStream> byId = new ArrayList<>();
+    private final List<@Nullable Subscriber> byId = new ArrayList<>();
     private final Deque<Integer> free = new ArrayDeque<>();
     private SubscriptionTrie wildcards = SubscriptionTrie.EMPTY;
     private int count;
@@ -26,7 +26,7 @@ final class Subscriptions {
         return count;
     }
 
-    void add(LiveStream stream) {
+    void add(Subscriber stream) {
         int id = free.isEmpty() ? byId.size() : free.pop();
         if (id == byId.size()) {
             byId.add(stream);
@@ -46,12 +46,12 @@ final class Subscriptions {
     }
 
     /** Does nothing if it is not there. */
-    void remove(LiveStream stream) {
+    void remove(Subscriber stream) {
         int id = stream.id();
         if (id < 0) {
             return;
         }
-        stream.joined(LiveStream.NOWHERE);
+        stream.joined(Subscriber.NOWHERE);
         byId.set(id, null);
         free.push(id);
         count--;
@@ -66,9 +66,9 @@ final class Subscriptions {
         }
     }
 
-    List<LiveStream> all() {
-        List<LiveStream> result = new ArrayList<>(count);
-        for (LiveStream stream : byId) {
+    List<Subscriber> all() {
+        List<Subscriber> result = new ArrayList<>(count);
+        for (Subscriber stream : byId) {
             if (stream != null) {
                 result.add(stream);
             }
@@ -93,9 +93,9 @@ final class Subscriptions {
         return EndpointIds.of(both);
     }
 
-    void forEach(EndpointIds ids, Consumer<LiveStream> action) {
+    void forEach(EndpointIds ids, Consumer<Subscriber> action) {
         ids.forEach(id -> {
-            LiveStream stream = byId.get((int) id);
+            Subscriber stream = byId.get((int) id);
             if (stream != null) {
                 action.accept(stream);
             }

@@ -24,4 +24,9 @@ public record AckRef(long endpointId, int generation, long msgId, int sizeBytes)
     public int hashCode() {
         return Long.hashCode(31 * (31 * endpointId + generation) + msgId);
     }
+
+    /** The replay whose copies a backlog holds, or 0. The first backlog is 1, and each replay adds one for copies and one for new messages. */
+    public static int replayOf(int generation) {
+        return generation % 2 == 0 ? generation / 2 : 0;
+    }
 }

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.log;
 import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.replay.ReplayFailure;
+import io.reprise.broker.model.session.SessionChange;
 import java.util.List;
 
 /**
@@ -72,6 +73,8 @@ public sealed interface Effect {
 
     /** The heuristic outcome of a branch is discarded. */
     record BranchForgotten(BranchId branch) implements Effect {}
+    /** A record of a client session was set or removed. */
+    record SessionChanged(SessionChange change) implements Effect {}
 
     /** An endpoint exists from here on. */
     record EndpointCreated(long endpointId) implements Effect {}

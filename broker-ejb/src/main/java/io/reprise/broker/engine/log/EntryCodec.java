@@ -25,6 +25,7 @@ import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.session.SessionChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
@@ -45,6 +46,7 @@ public final class EntryCodec {
     private static final int BRANCH_DECIDED = 6;
     private static final int ENDPOINT_CREATED = 7;
     private static final int ENDPOINT_DELETED = 8;
+    private static final int SESSION_CHANGED = 30;
     private static final int PRESENTED = 9;
     private static final int HORIZON = 10;
     private static final int TRIMMED = 13;
@@ -174,6 +176,8 @@ public final class EntryCodec {
             writeBranch(out.writeByte(BRANCH_FORGOTTEN), forgotten.branch());
         } else if (effect instanceof EndpointCreated created) {
             out.writeByte(ENDPOINT_CREATED).writeVarLong(created.endpointId());
+        } else if (effect instanceof Effect.SessionChanged changed) {
+            writeSessionChange(out.writeByte(SESSION_CHANGED), changed.change());
         } else if (effect instanceof EndpointDeleted deleted) {
             out.writeByte(ENDPOINT_DELETED).writeVarLong(deleted.endpointId());
         } else if (effect instanceof Trimmed trimmed) {
@@ -213,6 +217,7 @@ public final class EntryCodec {
             case BRANCH_RESOLVED -> new BranchResolved(HeuristicCodec.decode(in.readBytes()));
             case BRANCH_FORGOTTEN -> new BranchForgotten(readBranch(in));
             case ENDPOINT_CREATED -> new EndpointCreated(in.readVarLong());
+            case SESSION_CHANGED -> new Effect.SessionChanged(readSessionChange(in));
             case ENDPOINT_DELETED -> new EndpointDeleted(in.readVarLong());
             case TRIMMED -> new Trimmed(in.readVarLong(), in.readVarLong(), in.readVarLong());
             case REPLAY_STARTED -> ReplayCodec.readStarted(in);
@@ -230,6 +235,26 @@ public final class EntryCodec {
         out.writeVarLong(counted.msgId()).writeVarInt(counted.attempts());
         if (delayed) {
             out.writeVarLong(counted.delayedUntilMillis());
+        }
+    }
+
+    private static void writeSessionChange(WireWriter out, SessionChange change) {
+        byte[] value = change.value();
+        out.writeString(change.sessionId()).writeString(change.key()).writeByte(value == null ? 0 : 1);
+        if (value != null) {
+            out.writeBytes(value);
+        }
+    }
+
+    private static SessionChange readSessionChange(WireReader in) {
+        try {
+            String sessionId = in.readString();
+            String key = in.readString();
+            return readBoolean(in)
+                    ? new SessionChange(sessionId, key, in.readBytes())
+                    : SessionChange.remove(sessionId, key);
+        } catch (IllegalArgumentException e) {
+            throw new MalformedWireException("damaged session record: " + e.getMessage(), e);
         }
     }
 

@@ -4,11 +4,13 @@ import io.reprise.broker.engine.access.Revocable;
 import io.reprise.broker.engine.client.ClientTally;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.engine.live.Tap;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.live.LiveSubscription;
+import io.reprise.broker.model.live.LiveTap;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.Optional;
@@ -37,6 +39,23 @@ final class EngineLive implements LiveSubjects {
             return subscription;
         } catch (RuntimeException lost) {
             subscription.close();
+            throw lost;
+        }
+    }
+
+    @Override
+    public LiveTap openTap(String clientName, Runnable ready) {
+        Tap tap = scope.epoch()
+                .live()
+                .openTap(
+                        ready,
+                        scope.statistics(clientName),
+                        filter -> scope.access().requireSubscribe(scope.directory(), filter));
+        try {
+            scope.watch(tap, tap::checkAccess);
+            return tap;
+        } catch (RuntimeException lost) {
+            tap.close();
             throw lost;
         }
     }

@@ -74,12 +74,8 @@ final class EngineVpn implements MessageVpn {
 
         return put(
                 unit,
-                (publishing, ready) -> publishing.submit(
-                        ready.messages(),
-                        ready.acknowledgements(),
-                        ready.right(),
-                        unit.isAnsweredAtAdmission(),
-                        client));
+                (publishing, ready) ->
+                        publishing.submit(ready.messages(), ready.acknowledgements(), ready.right(), unit, client));
     }
 
     @Override
@@ -102,6 +98,9 @@ final class EngineVpn implements MessageVpn {
 
     @Override
     public CommitOutcome prepare(Xid xid, WorkUnit unit) {
+        if (!unit.sessionChanges().isEmpty()) {
+            return new Rejected(ErrorCode.NOT_SUPPORTED, "A unit that changes a client session cannot be prepared");
+        }
 
         BranchId branch = BranchId.of(xid);
         return put(

@@ -222,6 +222,9 @@ final class PublishPlanner {
         if (endpoint == null || on == null || !directory.keeps(endpoint, encoded.message())) {
             return null;
         }
+        if (!encoded.message().deliveryMode().isGuaranteed() && !endpoint.takesDirect()) {
+            return null;
+        }
         Draft.Added added = draft.added(target);
         long taken = (long) placements.size() * encoded.sizeBytes();
         long addedBytes = added.bytes + own.bytes(target);

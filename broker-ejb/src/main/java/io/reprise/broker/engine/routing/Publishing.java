@@ -9,6 +9,7 @@ import io.reprise.broker.engine.live.LiveStore;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
 import java.util.List;
 import java.util.concurrent.Executor;
 
@@ -35,21 +36,21 @@ public final class Publishing {
      * Puts a unit in; its deliveries must have begun settling.
      *
      * @param right by which its messages are published
-     * @param answeredAtAdmission whether its sender is told before it is stored
+     * @param unit from which the messages and acknowledgements were prepared
      * @param client whose messages they are
      */
     public PendingOutcome submit(
             List<EncodedMessage> messages,
             List<EngineDelivery> acknowledgements,
             PublishRight right,
-            boolean answeredAtAdmission,
+            WorkUnit unit,
             ClientTally client) {
         undecided.add(messages);
         return core.offer(new UnitOperation(
                 messages,
                 acknowledgements,
                 right,
-                answeredAtAdmission,
+                unit,
                 undecided,
                 tally(client, messages),
                 acceptance,

@@ -57,6 +57,7 @@ final class SnapshotOperation extends Operation {
             Head head = draft.subjects().head(snapshot.message().topic().text());
             if (head.retainedMsgId() <= snapshot.afterMsgId()) {
                 draft.place(template(item, draft));
+                draft.subjects().applyDeletion(item.snapshot().message(), draft);
                 stored++;
             } else {
                 leftOut.add(item);

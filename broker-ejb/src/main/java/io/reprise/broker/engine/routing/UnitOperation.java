@@ -8,10 +8,13 @@ import io.reprise.broker.engine.commit.Outcomes;
 import io.reprise.broker.engine.commit.Planned;
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.session.SessionChange;
 import java.util.List;
 
 /** Messages to publish and deliveries to acknowledge, whole or not at all. */
@@ -19,6 +22,7 @@ final class UnitOperation extends Operation {
     private final Acceptance acceptance;
     private final List<EncodedMessage> messages;
     private final List<EngineDelivery> acknowledgements;
+    private final List<SessionChange> sessionChanges;
     private final int entryBytes;
     private final boolean answeredAtAdmission;
     private final PublishRight right;
@@ -31,13 +35,13 @@ final class UnitOperation extends Operation {
      * A unit.
      *
      * @param right by which its messages are published
-     * @param answeredAtAdmission whether it is settled when it is in a draft, before that is written [spec 1.5]
+     * @param unit from which the messages and acknowledgements were prepared
      */
     UnitOperation(
             List<EncodedMessage> messages,
             List<EngineDelivery> acknowledgements,
             PublishRight right,
-            boolean answeredAtAdmission,
+            WorkUnit unit,
             UndecidedSubjects undecided,
             PublishTally tally,
             Acceptance acceptance,
@@ -47,10 +51,15 @@ final class UnitOperation extends Operation {
         this.tally = tally;
         this.right = right;
         this.undecided = undecided;
-        this.answeredAtAdmission = answeredAtAdmission;
+        this.answeredAtAdmission = unit.isAnsweredAtAdmission();
+        this.sessionChanges = unit.sessionChanges();
         this.messages = messages;
         this.acknowledgements = acknowledgements;
-        this.entryBytes = entryBytes(messages, acknowledgements.size());
+        int bytes = entryBytes(messages, acknowledgements.size());
+        for (SessionChange change : sessionChanges) {
+            bytes += change.sizeBytes();
+        }
+        this.entryBytes = bytes;
     }
 
     static int entryBytes(List<EncodedMessage> messages, int acknowledgements) {
@@ -120,6 +129,7 @@ final class UnitOperation extends Operation {
                 MessageSlot slot = acceptance.place(acceptance.template(accepted, draft), draft);
                 firstMsgId = firstMsgId == 0 ? slot.msgId() : firstMsgId;
                 stored++;
+                draft.subjects().applyDeletion(accepted.message().message(), draft);
                 if (accepted.publisher() != null) {
                     draft.publisher(accepted.publisher());
                 }
@@ -128,6 +138,7 @@ final class UnitOperation extends Operation {
             }
         }
         acks.forEach(ack -> acknowledge(ack, draft));
+        sessionChanges.forEach(change -> draft.effect(new Effect.SessionChanged(change)));
         draft.include(this, stored == 0 ? Outcomes.DONE : new Stored(firstMsgId, stored));
         admitted(stored);
         return true;

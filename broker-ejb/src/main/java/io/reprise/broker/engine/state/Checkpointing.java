@@ -16,6 +16,7 @@ import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.store.BacklogRow;
 import io.reprise.broker.model.store.Checkpoint;
+import io.reprise.broker.model.store.ClientSessionRow;
 import io.reprise.broker.model.store.DeliveryNote;
 import io.reprise.broker.model.store.EndpointTotal;
 import io.reprise.broker.model.store.EntryBlock;
@@ -73,6 +74,9 @@ public final class Checkpointing {
                 copyTotal(total, upserts);
             } else if (key instanceof NoteKey note) {
                 copyNote(note, upserts, deletes);
+            } else if (key instanceof UnitKey.SessionKey session) {
+                byte[] content = state.sessions().serialize(session.sessionId());
+                (content.length == 0 ? deletes : upserts).add(new ClientSessionRow(vpn, session.sessionId(), content));
             } else if (key instanceof PublisherKey publisher) {
                 copyPublisher(publisher, upserts);
             } else if (key instanceof BranchKey branch) {

@@ -12,6 +12,7 @@ import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.store.BacklogRow;
 import io.reprise.broker.model.store.Checkpoint;
+import io.reprise.broker.model.store.ClientSessionRow;
 import io.reprise.broker.model.store.DeliveryNote;
 import io.reprise.broker.model.store.EndpointTotal;
 import io.reprise.broker.model.store.EntryBlock;
@@ -162,6 +163,8 @@ public final class Recovery {
                                     note.expiration(),
                                     note.doubt(),
                                     note.asOf()));
+        } else if (row instanceof ClientSessionRow session) {
+            state.sessions().load(session.sessionId(), session.content());
         } else if (row instanceof PublisherSequence publisher) {
             state.loadPublisher(
                     publisher.publisherId(),

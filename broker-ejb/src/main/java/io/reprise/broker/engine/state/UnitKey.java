@@ -19,6 +19,9 @@ sealed interface UnitKey {
     /** One publisher's window. */
     record PublisherKey(String publisherId) implements UnitKey {}
 
+    /** The records of one client session. */
+    record SessionKey(String sessionId) implements UnitKey {}
+
     /** One prepared branch. */
     record BranchKey(BranchId branch) implements UnitKey {}
 

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The durable state of a VPN: the fold of its log. {@link #apply} is pure but for this object: no I/O, clock, settings or
  * randomness, so live operation and recovery run the same code [LOG.md L3, L12]. Touched by one thread: the committer, or
- * before it the recovery; only {@link #entries()} may be read by others.
+ * before it the recovery; only {@link #entries()} and {@link #sessions()} may be read by others.
  */
 public final class VpnState {
     /**
@@ -48,6 +48,7 @@ public final class VpnState {
     private final Map<Long, EndpointState> endpoints = new HashMap<>();
 
     private final Map<String, PublisherWindow> publishers = new HashMap<>();
+    private final SessionTable sessions = new SessionTable();
     private final Branches branches = new Branches(endpoints);
     private final Map<BranchId, TransactionView> heuristics = new HashMap<>();
     private final SpoolTotals totals = new SpoolTotals();
@@ -112,6 +113,9 @@ public final class VpnState {
     private void apply(Effect effect, long commitNo) {
         if (effect instanceof Removed removed) {
             remove(removed, commitNo);
+        } else if (effect instanceof Effect.SessionChanged changed) {
+            sessions.apply(changed.change());
+            dirty.mark(new UnitKey.SessionKey(changed.change().sessionId()), commitNo);
         } else if (effect instanceof PublisherAccepted accepted) {
             accept(accepted, commitNo);
         } else if (effect instanceof BranchPrepared prepared) {
@@ -290,6 +294,11 @@ public final class VpnState {
     /** The newest retained message of each subject. */
     public EndpointState snapshots() {
         return snapshots;
+    }
+
+    /** The records of client sessions; may be read by any thread. */
+    public SessionTable sessions() {
+        return sessions;
     }
 
     public @Nullable PublisherWindow publisher(String publisherId) {

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.store;
 
 import io.reprise.broker.model.store.BacklogRow;
 import io.reprise.broker.model.store.Checkpoint;
+import io.reprise.broker.model.store.ClientSessionRow;
 import io.reprise.broker.model.store.DeliveryNote;
 import io.reprise.broker.model.store.EndpointEntity;
 import io.reprise.broker.model.store.EndpointTotal;
@@ -32,6 +33,7 @@ final class Checkpoints {
             BacklogRow.class,
             DeliveryNote.class,
             PublisherSequence.class,
+            ClientSessionRow.class,
             PreparedBranch.class,
             EntryBlock.class);
     private static final List<String> OF_AN_ENDPOINT = List.of("backlog", "delivery_note", "endpoint_total");

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.store;
 
 import io.reprise.broker.model.store.BacklogRow;
 import io.reprise.broker.model.store.Checkpoint;
+import io.reprise.broker.model.store.ClientSessionRow;
 import io.reprise.broker.model.store.DeliveryNote;
 import io.reprise.broker.model.store.EndpointTotal;
 import io.reprise.broker.model.store.EntryBlock;
@@ -133,6 +134,12 @@ record DerivedTable<T>(Class<T> type, String name, List<String> columns, int key
                 List.of("vpn", "publisher_id", "as_of", "highest", "window_bits"),
                 2,
                 row -> List.of(row.vpn(), row.publisherId(), row.asOf(), row.highest(), row.window())));
+        add(new DerivedTable<>(
+                ClientSessionRow.class,
+                "client_session",
+                List.of("vpn", "session_id", "content"),
+                2,
+                row -> List.of(row.vpn(), row.sessionId(), row.content())));
         add(new DerivedTable<>(
                 PreparedBranch.class,
                 "prepared_branch",

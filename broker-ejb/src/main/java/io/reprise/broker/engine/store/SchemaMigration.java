@@ -36,6 +36,7 @@ final class SchemaMigration {
             "V7__objects_of_a_vpn.sql",
             "V8__the_mark_of_a_database.sql",
             "V9__publishers_of_a_user.sql",
+            "V10__client_sessions.sql",
             "V11__doubted_deliveries.sql");
 
     private SchemaMigration() {}

@@ -28,6 +28,7 @@ final class VpnRemains {
             "endpoint_total",
             "delivery_note",
             "publisher_sequence",
+            "client_session",
             "prepared_branch",
             "entry_block",
             "body_chunk");

@@ -5,11 +5,14 @@ import io.reprise.broker.engine.change.VpnSteps;
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.DispatchTotals;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.metrics.ReplayLogFigures;
 import io.reprise.broker.engine.replay.CallerReplays;
 import io.reprise.broker.engine.routing.EngineEndpoints;
 import io.reprise.broker.engine.routing.EngineTransactions;
+import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnFigures;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
@@ -29,6 +32,7 @@ import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.replay.Replays;
+import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Redelivery;
@@ -254,5 +258,23 @@ final class EngineAdministration extends EngineEndpoints implements VpnAdministr
                 counters.voidAcks(),
                 tenure.checkpointLagEntries(),
                 tenure.core().committerBusy().toMillis());
+    }
+
+    @Override
+    public SessionRecords sessionRecords() {
+        return core().sessionRecords();
+    }
+
+    @Override
+    public boolean isQueued(String queueName, long msgId, int replay) {
+        VpnCore core = core();
+        EndpointConfig queue = core.directory().byName(EndpointKind.QUEUE, queueName);
+        return queue != null
+                && core.atBoundary(state -> {
+                    EndpointState content = state.endpoint(queue.id());
+                    return content != null
+                            && content.contains(msgId)
+                            && AckRef.replayOf(content.generationOf(msgId)) == replay;
+                });
     }
 }

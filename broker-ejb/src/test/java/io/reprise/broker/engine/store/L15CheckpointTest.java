@@ -6,6 +6,7 @@ import io.reprise.broker.engine.log.PublisherName;
 import io.reprise.broker.engine.store.CheckpointBatch.DroppedBacklog;
 import io.reprise.broker.model.store.BacklogRow;
 import io.reprise.broker.model.store.Checkpoint;
+import io.reprise.broker.model.store.ClientSessionRow;
 import io.reprise.broker.model.store.DeliveryNote;
 import io.reprise.broker.model.store.EntryBlock;
 import io.reprise.broker.model.store.PreparedBranch;
@@ -64,6 +65,7 @@ class L15CheckpointTest {
                 new DeliveryNote(vpn, 1, 2, 3, 4, 5, 6, 7, 8, 9).doubt(10),
                 new PublisherSequence(vpn, PublisherName.of("ü".repeat(189), "p".repeat(100)), 1, 2, BYTES),
                 new PublisherSequence(vpn, "publisher ü", 1, 2, BYTES),
+                new ClientSessionRow(vpn, "ü".repeat(256), BYTES),
                 new PreparedBranch(vpn, -1, BYTES, new byte[0], 1, 2, new byte[300_000]),
                 new EntryBlock(vpn, 1, BYTES));
 

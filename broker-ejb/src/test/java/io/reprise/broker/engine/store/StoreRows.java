@@ -5,6 +5,7 @@ import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.engine.store.CheckpointBatch.DroppedBacklog;
 import io.reprise.broker.model.store.BacklogRow;
 import io.reprise.broker.model.store.Checkpoint;
+import io.reprise.broker.model.store.ClientSessionRow;
 import io.reprise.broker.model.store.DeliveryNote;
 import io.reprise.broker.model.store.EndpointEntity;
 import io.reprise.broker.model.store.EndpointTotal;
@@ -55,6 +56,8 @@ final class StoreRows {
             return new EndpointTotal.Key(total.vpn(), total.endpointId());
         } else if (row instanceof DeliveryNote note) {
             return new DeliveryNote.Key(note.vpn(), note.endpointId(), note.generation(), note.msgId());
+        } else if (row instanceof ClientSessionRow session) {
+            return new ClientSessionRow.Key(session.vpn(), session.sessionId());
         } else if (row instanceof PublisherSequence publisher) {
             return new PublisherSequence.Key(publisher.vpn(), publisher.publisherId());
         } else if (row instanceof PreparedBranch branch) {

@@ -17,4 +17,10 @@ public interface Delivery extends StoredMessage {
     }
     /** Reports what the consumer threw, before the delivery is settled. Does nothing for a message that is on no endpoint. */
     default void recordFailure(DeliveryFailure failure) {}
+
+
+    /** Which of its endpoint's replays made this copy, counted from 1; 0 for a message that was not replayed. */
+    default int replay() {
+        return 0;
+    }
 }

@@ -16,6 +16,11 @@ public record EndpointName(String text) implements Comparable<EndpointName> {
     /** The name that users of EMS know the default dead message queue by; it stands for it wherever a queue is named (spec 4.3). */
     public static final String UNDELIVERED = "$sys.undelivered";
 
+    /** What the queues of MQTT sessions and shared subscriptions start with. */
+    public static final String MQTT_PREFIX = "#MQTT/";
+
+    public static final String MQTT_SHARE_PREFIX = MQTT_PREFIX + "share/";
+
     private static final String TEMPORARY_PREFIX = "#TEMP/";
 
     public EndpointName {
@@ -55,6 +60,11 @@ public record EndpointName(String text) implements Comparable<EndpointName> {
     /** Whether an endpoint of that name is gone with its owner (spec 1.4). */
     public static boolean isTemporary(String text) {
         return text.startsWith(TEMPORARY_PREFIX);
+    }
+
+    /** Whether the MQTT listener creates and deletes the queue of that name. */
+    public static boolean isMqtt(String text) {
+        return text.startsWith(MQTT_PREFIX);
     }
 
     static boolean isValid(String text) {

@@ -18,6 +18,15 @@ public interface LiveSubjects {
     LiveSubscription subscribe(LiveRequest request, Runnable ready);
 
     /**
+     * Opens a tap without filters.
+     *
+     * @param ready as for {@link #subscribe}
+     */
+    default LiveTap openTap(String clientName, Runnable ready) {
+        throw new UnsupportedOperationException("This implementation has no taps");
+    }
+
+    /**
      * Publishes a direct message [spec 1.5]: to direct subscribers, as its subject's snapshot if retained, and promoted to the
      * endpoints and the replay log that attract it, as far as there is room. Never acknowledged, stored or waited for, save that with
      * {@code promotionPolicy=backpressure} it waits for room for the promotion, at most {@code publishTimeout}.

@@ -5,6 +5,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.replay.Replays;
+import io.reprise.broker.model.session.SessionRecords;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,4 +78,22 @@ public interface VpnAdministration extends VpnEndpoints, ReplayLogAdministration
 
     /** The figures after the last entry, at once, also while the database is away. */
     VpnStatistics statistics();
+
+    /**
+     * The records of the client sessions. Each recovery of the VPN gives a new instance.
+     *
+     * @throws io.reprise.broker.model.error.BrokerException if the VPN is not served here
+     */
+    default SessionRecords sessionRecords() {
+        throw new UnsupportedOperationException("This implementation has no client sessions");
+    }
+
+    /**
+     * Whether a queue still has a message to deliver. Waits for the commit in progress.
+     *
+     * @param replay as {@link io.reprise.broker.model.delivery.Delivery#replay}
+     */
+    default boolean isQueued(String queueName, long msgId, int replay) {
+        throw new UnsupportedOperationException("This implementation has no client sessions");
+    }
 }

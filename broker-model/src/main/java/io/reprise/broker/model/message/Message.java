@@ -132,6 +132,11 @@ public record Message(
         return new MessageBuilder(topic);
     }
 
+    /** Whether it deletes its subject's snapshot instead of becoming it: an empty retained MQTT message [MQTT-3.3.1-6]. */
+    public boolean deletesSnapshot() {
+        return retained && body.length == 0 && envelope != null && envelope.protocol() == Envelope.Protocol.MQTT;
+    }
+
     /** The same message in another mode. */
     public Message withDeliveryMode(DeliveryMode mode) {
         return with(mode, publisher);

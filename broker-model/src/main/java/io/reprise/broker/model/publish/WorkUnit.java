@@ -3,6 +3,7 @@ package io.reprise.broker.model.publish;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.session.SessionChange;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,6 +14,7 @@ import java.util.List;
 public final class WorkUnit {
     private final List<Message> publishes = new ArrayList<>(1);
     private final List<Delivery> acknowledgements = new ArrayList<>(1);
+    private final List<SessionChange> sessionChanges = new ArrayList<>(0);
     private boolean answeredAtAdmission;
 
     /**
@@ -47,6 +49,17 @@ public final class WorkUnit {
         return this;
     }
 
+    /** Adds a change of a client session. A unit with such a change cannot be prepared. */
+    public WorkUnit change(SessionChange change) {
+        sessionChanges.add(change);
+        answeredAtAdmission = false;
+        return this;
+    }
+
+    public List<SessionChange> sessionChanges() {
+        return sessionChanges;
+    }
+
     public List<Message> publishes() {
         return publishes;
     }
@@ -61,6 +74,6 @@ public final class WorkUnit {
     }
 
     public boolean isEmpty() {
-        return publishes.isEmpty() && acknowledgements.isEmpty();
+        return publishes.isEmpty() && acknowledgements.isEmpty() && sessionChanges.isEmpty();
     }
 }

@@ -1,0 +1,43 @@
+package io.reprise.broker.engine.live;
+
+import io.reprise.broker.model.topic.TopicFilter;
+import java.util.List;
+
+/** What the live loop offers messages to. */
+abstract class Subscriber {
+    static final int NOWHERE = -1;
+
+    /** Used only by the loop. */
+    private int id = NOWHERE;
+
+    /** The result of an offer. */
+    enum Taken {
+        /** There is nothing to do. */
+        QUIETLY,
+        /** The subscriber must be signalled. */
+        SIGNAL,
+        /** There was no room for a message that may not be lost. The subscriber has ended and must be signalled. */
+        ENDED
+    }
+
+    final int id() {
+        return id;
+    }
+
+    final void joined(int newId) {
+        id = newId;
+    }
+
+    abstract List<TopicFilter> filters();
+
+    /** Whether it gets a guaranteed message again when the publisher retransmits it. */
+    abstract boolean wantsRetransmissions();
+
+    abstract Taken offer(Update update);
+
+    /** Ends it. Returns true if it was alive, in which case it must be signalled. */
+    abstract boolean end(String reason);
+
+    /** Wakes its consumer. Called without any lock. */
+    abstract void signal();
+}

@@ -1,0 +1,247 @@
+package io.reprise.broker.engine.live;
+
+import io.reprise.broker.engine.access.Revocable;
+import io.reprise.broker.engine.client.ClientTally;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.live.LiveEvent;
+import io.reprise.broker.model.live.LiveMessage;
+import io.reprise.broker.model.live.LiveTap;
+import io.reprise.broker.model.topic.FilterSet;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Filled by the live loop and emptied by its consumer. Its monitor guards the buffer, and is never held during reads or callbacks. */
+public final class Tap extends Subscriber implements LiveTap, Revocable {
+    private static final int MAX_MESSAGES = 20_000;
+    private static final long MAX_BYTES = 16_000_000;
+
+    private final LiveLoop loop;
+    private final LiveState state;
+    private final StreamHost host;
+    private final Runnable ready;
+    private final ClientTally client;
+    private final Consumer<TopicFilter> check;
+    private final Deque<Update> buffer = new ArrayDeque<>(2);
+
+    /** Used only by the consumer. */
+    private final Deque<Cursor> unread = new ArrayDeque<>(1);
+
+    private volatile List<TopicFilter> filters = List.of();
+
+    /** Selects the guaranteed messages; null if every filter does. */
+    private @Nullable FilterSet guaranteed;
+
+    private long bytes;
+    private long lastOrder;
+    private long orderAtChange;
+    private @Nullable BrokerException end;
+    private boolean closed;
+
+    Tap(
+            LiveLoop loop,
+            LiveState state,
+            StreamHost host,
+            Runnable ready,
+            ClientTally client,
+            Consumer<TopicFilter> check) {
+        this.loop = loop;
+        this.state = state;
+        this.host = host;
+        this.ready = ready;
+        this.client = client;
+        this.check = check;
+        client.subscribed();
+    }
+
+    /** Throws if the client may no longer subscribe to one of its filters. */
+    public void checkAccess() {
+        filters.forEach(check);
+    }
+
+    @Override
+    public Snapshots change(List<TopicFilter> all, List<TopicFilter> directOnly, List<TopicFilter> snapshots) {
+        requireAlive();
+        List<TopicFilter> both =
+                Stream.concat(all.stream(), directOnly.stream()).distinct().toList();
+        both.forEach(check);
+        snapshots.forEach(check);
+        FilterSet selection = directOnly.isEmpty() ? null : new FilterSet(all);
+        Beginning beginning = loop.ask(() -> state.refilter(this, () -> setFilters(both, selection), snapshots));
+        Cursor cursor = new Cursor(beginning, orderAtChange);
+        if (!cursor.isFinished()) {
+            unread.add(cursor);
+        }
+        return cursor;
+    }
+
+    private synchronized void setFilters(List<TopicFilter> both, @Nullable FilterSet selection) {
+        filters = both;
+        guaranteed = selection;
+        orderAtChange = lastOrder;
+    }
+
+    @Override
+    List<TopicFilter> filters() {
+        return filters;
+    }
+
+    @Override
+    boolean wantsRetransmissions() {
+        return false;
+    }
+
+    @Override
+    synchronized Taken offer(Update update) {
+        if (isOver()
+                || (update.isGuaranteed()
+                        && guaranteed != null
+                        && !guaranteed.attracts(TopicName.of(update.topic())))) {
+            return Taken.QUIETLY;
+        }
+        boolean wasEmpty = buffer.isEmpty();
+        while (!buffer.isEmpty() && (buffer.size() >= MAX_MESSAGES || bytes + update.sizeBytes() > MAX_BYTES)) {
+            bytes -= buffer.remove().sizeBytes();
+            countDropped();
+        }
+        buffer.add(update);
+        bytes += update.sizeBytes();
+        lastOrder = update.order();
+        return wasEmpty ? Taken.SIGNAL : Taken.QUIETLY;
+    }
+
+    private void countDropped() {
+        host.lost(1);
+        client.directDiscarded(1);
+    }
+
+    @Override
+    public LiveEvent.@Nullable Received poll() {
+        unread.removeIf(Cursor::isFinished);
+        long throughOrder = unread.isEmpty() ? Long.MAX_VALUE : unread.element().order;
+        for (Update next = take(throughOrder); next != null; next = take(throughOrder)) {
+            try {
+                LiveEvent.Received received = host.read(next, 0);
+                client.handed(next.isGuaranteed());
+                return received;
+            } catch (BrokenStreamException unreadable) {
+                countDropped();
+            }
+        }
+        return null;
+    }
+
+    private synchronized @Nullable Update take(long throughOrder) {
+        requireAlive();
+        Update next = buffer.peek();
+        if (next == null || next.order() > throughOrder) {
+            return null;
+        }
+        bytes -= next.sizeBytes();
+        return buffer.remove();
+    }
+
+    private synchronized void requireAlive() {
+        if (end != null) {
+            throw end;
+        }
+    }
+
+    @Override
+    boolean end(String reason) {
+        return end(ErrorCode.VPN_DOWN, reason);
+    }
+
+    private synchronized boolean end(ErrorCode code, String reason) {
+        if (isOver()) {
+            return false;
+        }
+        end = new BrokerException(code, reason);
+        return true;
+    }
+
+    @Override
+    public void revoke(String reason) {
+        if (end(ErrorCode.ACCESS_DENIED, reason)) {
+            signal();
+        }
+    }
+
+    @Override
+    public synchronized boolean isOver() {
+        return closed || end != null;
+    }
+
+    @Override
+    void signal() {
+        ready.run();
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
+            closed = true;
+            buffer.clear();
+        }
+        client.unsubscribed();
+        loop.put(() -> state.leave(this));
+    }
+
+    private final class Cursor implements Snapshots {
+        private final Deque<Beginning.Snapshot> remaining;
+        private final long throughMsgId;
+        private final long order;
+
+        Cursor(Beginning beginning, long order) {
+            this.throughMsgId = beginning.covers();
+            this.order = order;
+            this.remaining = beginning.messages().stream()
+                    .map(Beginning.Snapshot.class::cast)
+                    .sorted(Comparator.comparing(snapshot -> snapshot.subject().topic))
+                    .collect(Collectors.toCollection(ArrayDeque::new));
+        }
+
+        @Override
+        public long throughMsgId() {
+            return throughMsgId;
+        }
+
+        @Override
+        public boolean isFinished() {
+            return remaining.isEmpty();
+        }
+
+        @Override
+        public @Nullable LiveMessage next() {
+            requireAlive();
+            try {
+                while (!remaining.isEmpty()) {
+                    LiveEvent.Received received = host.read(remaining.remove(), topic -> true);
+                    if (received != null) {
+                        client.handed(received.message().guaranteed());
+                        return received.message();
+                    }
+                }
+                return null;
+            } catch (BrokenStreamException e) {
+                throw new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, String.valueOf(e.getMessage()), e);
+            }
+        }
+
+        @Override
+        public void discard() {
+            remaining.clear();
+        }
+    }
+}

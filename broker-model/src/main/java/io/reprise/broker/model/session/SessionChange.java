@@ -1,0 +1,33 @@
+package io.reprise.broker.model.session;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sets or removes one record of a client session. A session exists while it has records. The engine does not read their values.
+ *
+ * @param key the record's name; empty, with no value, removes all records of the session
+ * @param value null removes the record; the array must not be modified
+ */
+public record SessionChange(String sessionId, String key, byte @Nullable [] value) {
+    public static final int MAX_ID_CHARACTERS = 256;
+
+    public SessionChange {
+        if (sessionId.isEmpty() || sessionId.length() > MAX_ID_CHARACTERS) {
+            throw new IllegalArgumentException(
+                    "session id of " + sessionId.length() + " characters, allowed 1-" + MAX_ID_CHARACTERS);
+        }
+    }
+
+    public static SessionChange remove(String sessionId, String key) {
+        return new SessionChange(sessionId, key, null);
+    }
+
+    public static SessionChange removeAll(String sessionId) {
+        return remove(sessionId, "");
+    }
+
+    /** An upper bound of its encoded size. */
+    public int sizeBytes() {
+        return 16 + 3 * (sessionId.length() + key.length()) + (value == null ? 0 : value.length);
+    }
+}

@@ -1,0 +1,46 @@
+package io.reprise.broker.model.store;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.IdClass;
+import jakarta.persistence.Table;
+import java.io.Serializable;
+
+/** The checkpoint of one client session's records. */
+@Entity
+@Table(name = "client_session")
+@IdClass(ClientSessionRow.Key.class)
+public class ClientSessionRow {
+    @Id
+    private String vpn = "";
+
+    @Id
+    private String sessionId = "";
+
+    private byte[] content = {};
+
+    /** For the persistence provider. */
+    public ClientSessionRow() {}
+
+    public ClientSessionRow(String vpn, String sessionId, byte[] content) {
+        this.vpn = vpn;
+        this.sessionId = sessionId;
+        this.content = content;
+    }
+
+    public String vpn() {
+        return vpn;
+    }
+
+    public String sessionId() {
+        return sessionId;
+    }
+
+    /** The encoded records. */
+    public byte[] content() {
+        return content;
+    }
+
+    /** The primary key. */
+    public record Key(String vpn, String sessionId) implements Serializable {}
+}
