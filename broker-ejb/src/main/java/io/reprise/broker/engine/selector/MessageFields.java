@@ -32,6 +32,7 @@ record MessageFields(
             case "JMS_Reprise_DeliveryMode" ->
                 message.deliveryMode().onEndpoint().name();
             case "JMS_Reprise_Retained" -> message.retained() ? true : null;
+            case "JMS_Reprise_Origin" -> message.origin();
             case "JMS_Reprise_Closure" -> message.closure();
             case "JMS_Reprise_ContentType" -> message.contentType();
             case "JMS_Reprise_DeathReason" -> death(letter -> letter.reason().text());

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
  * A correlation id is stored as text. One set as bytes is stored as {@code ID:REPRISE_BINARY:} and its hex digits, so that both getters
  * answer after either setter: bytes of a text are its UTF-8 form [JMS 3.1 §3.4.5].
  */
-final class CorrelationId {
+public final class CorrelationId {
     private static final String BINARY_PREFIX = "ID:REPRISE_BINARY:";
 
     private CorrelationId() {}
 
-    static @Nullable String ofBytes(byte @Nullable [] bytes) {
+    public static @Nullable String ofBytes(byte @Nullable [] bytes) {
         return bytes == null ? null : BINARY_PREFIX + HexFormat.of().formatHex(bytes);
     }
 

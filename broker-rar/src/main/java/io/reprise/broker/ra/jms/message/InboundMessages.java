@@ -9,6 +9,9 @@ import org.apache.qpid.jms.message.JmsMessage;
  * when they are asked for, and copied when they are changed: what a consumer does never reaches the stored message [spec 1.2].
  */
 public final class InboundMessages {
+    /** Marks a stored text message whose text is null rather than empty. */
+    public static final String NULL_TEXT_CONTENT_TYPE = TextBody.NULL_CONTENT_TYPE;
+
     private InboundMessages() {}
 
     /** The message of a delivery, read-only as received messages are [JMS 3.1 §3.10]. Its acknowledge() does nothing. */
@@ -35,7 +38,8 @@ public final class InboundMessages {
         };
     }
 
-    private static boolean hasText(Message stored) {
+    /** False only for a text message whose text is null. */
+    public static boolean hasText(Message stored) {
         return stored.body().length > 0 || !TextBody.NULL_CONTENT_TYPE.equals(stored.contentType());
     }
 }

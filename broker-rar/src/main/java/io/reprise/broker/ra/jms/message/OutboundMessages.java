@@ -4,8 +4,10 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.topic.TopicName;
+import java.util.Map;
 import org.apache.qpid.jms.JmsDestination;
 import org.apache.qpid.jms.message.JmsMessage;
 import org.jspecify.annotations.Nullable;
@@ -22,25 +24,46 @@ public final class OutboundMessages {
     static Message toStore(MessageFacade facade) {
         MessageHeaders headers = facade.headers();
         MessageProperties properties = facade.properties();
-        ArtemisProperties.warnOfDuplicateId(properties);
-        return Message.to(topicOf(headers.context, headers.destination()))
-                .deliveryMode(deliveryMode(facade))
+        MessageBuilder builder = Message.to(topicOf(headers.context, headers.destination()))
+                .deliveryMode(headers.persistent ? DeliveryMode.PERSISTENT : DeliveryMode.NON_PERSISTENT)
                 .priority(headers.priority)
                 .ttlMillis(headers.ttlMillis)
                 .deliveryTimeMillis(deliveryTimeMillis(headers, properties))
-                .dmqEligible(dmqEligible(properties))
-                .retained(Boolean.TRUE.equals(properties.get(VendorProperty.RETAINED.propertyName())))
                 .messageId(headers.messageId)
                 .senderTimestampMillis(headers.timestampMillis)
                 .correlationId(headers.correlationId)
                 .replyTo(headers.replyTo() == null ? null : topicOf(headers.context, headers.replyTo()))
                 .type(headers.type)
-                .contentType(contentType(facade))
+                .contentType(facade.defaultContentType())
+                .body(facade.kind(), facade.storedBody());
+        apply(builder, properties);
+        return builder.build();
+    }
+
+    /**
+     * Sets a remote client's properties, and the fields that the vendor properties among them stand for.
+     *
+     * @throws BrokerException if a vendor property is unknown or invalid
+     */
+    public static void applyProperties(MessageBuilder builder, Map<String, Object> values) {
+        values.forEach(VendorProperty::check);
+        MessageProperties properties = new MessageProperties(values, null);
+        apply(builder.deliveryTimeMillis(ArtemisProperties.scheduledTimeMillis(properties)), properties);
+    }
+
+    private static void apply(MessageBuilder builder, MessageProperties properties) {
+        ArtemisProperties.warnOfDuplicateId(properties);
+        if (DeliveryMode.DIRECT.name().equals(explicitMode(properties))) {
+            builder.deliveryMode(DeliveryMode.DIRECT);
+        }
+        if (properties.get(VendorProperty.CONTENT_TYPE.propertyName()) instanceof String contentType) {
+            builder.contentType(contentType);
+        }
+        builder.dmqEligible(dmqEligible(properties))
+                .retained(Boolean.TRUE.equals(properties.get(VendorProperty.RETAINED.propertyName())))
                 .closure((String) properties.get(VendorProperty.CLOSURE.propertyName()))
                 .publisher(stamp(properties))
-                .properties(properties.toStore())
-                .body(facade.kind(), facade.storedBody())
-                .build();
+                .properties(properties.toStore());
     }
 
     /** 0 for one that is not delayed; a time past the end of time is its end. */
@@ -58,31 +81,19 @@ public final class OutboundMessages {
         return context.topicOf(destination);
     }
 
-    private static DeliveryMode deliveryMode(MessageFacade facade) {
-        if (DeliveryMode.DIRECT.name().equals(explicitMode(facade))) {
-            return DeliveryMode.DIRECT;
-        }
-        return facade.headers().persistent ? DeliveryMode.PERSISTENT : DeliveryMode.NON_PERSISTENT;
-    }
-
     /** Whether the application says by the property how it is to be sent: then no default of the connection counts. */
     public static boolean saysMode(JmsMessage message) {
-        return explicitMode((MessageFacade) message.getFacade()) != null;
+        return explicitMode(((MessageFacade) message.getFacade()).properties()) != null;
     }
 
-    private static @Nullable Object explicitMode(MessageFacade facade) {
-        return facade.properties().getExplicit(VendorProperty.DELIVERY_MODE.propertyName());
+    private static @Nullable Object explicitMode(MessageProperties properties) {
+        return properties.getExplicit(VendorProperty.DELIVERY_MODE.propertyName());
     }
 
     /** Only an explicit false counts [spec 4.3]. */
     private static boolean dmqEligible(MessageProperties properties) {
         Object preserve = properties.get(VendorProperty.PRESERVE_UNDELIVERED);
         return !(Boolean.FALSE.equals(preserve) || (preserve instanceof String text && text.equalsIgnoreCase("false")));
-    }
-
-    private static @Nullable String contentType(MessageFacade facade) {
-        String given = (String) facade.properties().get(VendorProperty.CONTENT_TYPE.propertyName());
-        return given != null ? given : facade.defaultContentType();
     }
 
     private static @Nullable PublisherStamp stamp(MessageProperties properties) {

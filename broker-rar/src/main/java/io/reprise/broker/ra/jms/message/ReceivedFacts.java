@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * travel on when the message is sent again, save those that belong to the message itself (retained, closure, content type, whether
  * it may go to a dead message queue). In particular a publisher's stamp does not: the copy would be dropped as a duplicate.
  */
-final class ReceivedFacts {
+public final class ReceivedFacts {
     private final StoredMessage delivery;
 
-    ReceivedFacts(StoredMessage delivery) {
+    public ReceivedFacts(StoredMessage delivery) {
         this.delivery = delivery;
     }
 
@@ -36,6 +36,11 @@ final class ReceivedFacts {
                     ? false
                     : null;
         }
+        return value(property);
+    }
+
+    /** Null if the message does not have it. */
+    public @Nullable Object value(VendorProperty property) {
         return delivery instanceof LiveDelivery live ? live(live, property) : stored(property);
     }
 

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The properties by which a Jakarta Messaging client sets and reads what only this broker has [spec 4.2]. */
-enum VendorProperty {
+public enum VendorProperty {
     /** {@code DIRECT} sends directly; of a received message the mode in which it came, see {@link ReceivedFacts}. */
     DELIVERY_MODE("JMS_Reprise_DeliveryMode", String.class, true, message -> null),
     /** Whether it is its subject's snapshot. */

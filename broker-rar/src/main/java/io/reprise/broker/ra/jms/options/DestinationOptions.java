@@ -31,16 +31,20 @@ public record DestinationOptions(String name, Optional<ReplayWish> replay, Optio
      * @throws BrokerException INVALID_PARAMETER naming the destination, and the option that is unknown, repeated, malformed or missing
      */
     public static DestinationOptions of(JmsDestination destination) {
-        String address = destination.getAddress();
-        int mark = mark(destination);
+        return of(destination.isQueue(), destination.getAddress());
+    }
+
+    /** The same for the name of a queue or topic. */
+    public static DestinationOptions of(boolean queue, String address) {
+        int mark = mark(queue, address);
         if (mark < 0) {
             return new DestinationOptions(address, Optional.empty(), Optional.empty());
         }
-        Map<String, String> given = given(destination, address.substring(mark + 1));
+        Map<String, String> given = given(address, address.substring(mark + 1));
         return new DestinationOptions(
                 address.substring(0, mark),
-                replay(destination, given),
-                LiveOptions.read(given, (actual, allowed) -> refused(destination, actual, allowed)));
+                replay(address, given),
+                LiveOptions.read(given, (actual, allowed) -> refused(address, actual, allowed)));
     }
 
     /**
@@ -81,7 +85,7 @@ public record DestinationOptions(String name, Optional<ReplayWish> replay, Optio
                 || LiveOptions.NAMES.stream().anyMatch(name::equalsIgnoreCase);
     }
 
-    private static Map<String, String> given(JmsDestination destination, String options) {
+    private static Map<String, String> given(String address, String options) {
         Map<String, String> result = new LinkedHashMap<>();
         for (String option : options.split("&", -1)) {
             int equals = option.indexOf('=');
@@ -89,47 +93,43 @@ public record DestinationOptions(String name, Optional<ReplayWish> replay, Optio
             boolean known =
                     name.equals(ReplayWish.FROM) || name.equals(ReplayWish.ID) || LiveOptions.NAMES.contains(name);
             if (!known) {
-                throw refused(destination, "unknown option '" + name + "'", ALLOWED);
+                throw refused(address, "unknown option '" + name + "'", ALLOWED);
             }
-            String value = equals < 0 ? "" : decoded(destination, option.substring(equals + 1));
+            String value = equals < 0 ? "" : decoded(address, option.substring(equals + 1));
             if (result.put(name, value) != null) {
-                throw refused(destination, name + " is given twice", "once");
+                throw refused(address, name + " is given twice", "once");
             }
         }
         return result;
     }
 
     /** A plus is a plus: it stands in times. */
-    private static String decoded(JmsDestination destination, String value) {
+    private static String decoded(String address, String value) {
         try {
             return URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException malformed) {
-            throw refused(destination, "'" + value + "'", "percent-encoded text");
+            throw refused(address, "'" + value + "'", "percent-encoded text");
         }
     }
 
-    private static Optional<ReplayWish> replay(JmsDestination destination, Map<String, String> given) {
+    private static Optional<ReplayWish> replay(String address, Map<String, String> given) {
         String from = given.get(ReplayWish.FROM);
         String id = given.get(ReplayWish.ID);
         if (from == null && id == null) {
             return Optional.empty();
         }
         if (from == null || id == null) {
-            throw refused(
-                    destination, (from == null ? ReplayWish.FROM : ReplayWish.ID) + " is missing", REPLAY_OPTIONS);
+            throw refused(address, (from == null ? ReplayWish.FROM : ReplayWish.ID) + " is missing", REPLAY_OPTIONS);
         }
         try {
             return Optional.of(ReplayWish.of(from, id));
         } catch (BrokerException malformed) {
             throw new BrokerException(
-                    malformed.code(),
-                    "options of " + destination.getAddress() + ": " + malformed.getMessage(),
-                    malformed);
+                    malformed.code(), "options of " + address + ": " + malformed.getMessage(), malformed);
         }
     }
 
-    private static BrokerException refused(JmsDestination destination, String actual, String allowed) {
-        return BrokerException.refused(
-                ErrorCode.INVALID_PARAMETER, "options of " + destination.getAddress(), actual, allowed);
+    private static BrokerException refused(String address, String actual, String allowed) {
+        return BrokerException.refused(ErrorCode.INVALID_PARAMETER, "options of " + address, actual, allowed);
     }
 }
