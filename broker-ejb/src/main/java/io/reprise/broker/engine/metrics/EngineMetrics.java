@@ -14,6 +14,7 @@ import io.reprise.broker.model.management.EventCode;
 import io.reprise.broker.model.management.Events;
 import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.management.VpnStatistics;
+import io.reprise.broker.model.wire.WireRegistry;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Collection;
@@ -112,6 +113,11 @@ public final class EngineMetrics {
                     }
                 })
                 .register(registry);
+    }
+
+    /** Registers the metrics of the AMQP and MQTT listeners. */
+    public void listenersFrom(WireRegistry wire) {
+        new WireMetrics(registry, wire).register();
     }
 
     /** Registers what REST delivery points do; asked at each scrape. */

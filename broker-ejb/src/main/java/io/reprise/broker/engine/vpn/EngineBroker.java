@@ -32,6 +32,7 @@ import io.reprise.broker.model.vpn.Replay;
 import io.reprise.broker.model.vpn.Routing;
 import io.reprise.broker.model.vpn.VpnEndListeners;
 import io.reprise.broker.model.vpn.VpnName;
+import io.reprise.broker.model.wire.WireRegistry;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -104,6 +105,7 @@ public final class EngineBroker implements Broker {
                 .forEach(life -> each.accept(life.vpn(), administration(life).statistics())));
         metrics.rejectionsFrom(each -> vpns.lives()
                 .forEach(life -> each.accept(life.vpn(), life.counters().rejections())));
+        metrics.listenersFrom(shared(WireRegistry.class, WireRegistry::new));
         metrics.databaseHistory(history::length);
         metrics.replayLogsFrom(each -> vpns.lives()
                 .forEach(life -> administration(life)

@@ -12,6 +12,7 @@ import io.reprise.broker.model.management.Events;
 import io.reprise.broker.model.management.PushFigures;
 import io.reprise.broker.model.management.VpnStatistics;
 import io.reprise.broker.model.replay.ReplayLogStatus;
+import io.reprise.broker.model.wire.WireRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,6 +38,7 @@ class MetricsDocumentTest {
                 new ReplayLogFigures(new ReplayLogStatus(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0), 1_000_000)));
         metrics.rejectionsFrom(each -> each.accept("default", Map.of(ErrorCode.BACK_PRESSURE, 2L)));
         metrics.databaseHistory(() -> 7);
+        metrics.listenersFrom(new WireRegistry());
         metrics.pushesFrom(each -> each.accept("default", List.of(new PushFigures().now())));
         metrics.liveFrom(each -> each.accept("default", LiveStatistics.NONE));
         CommitListener listener = metrics.commitListener("default");

@@ -1,7 +1,5 @@
 package io.reprise.broker.model.wire;
 
-import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.error.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,17 +46,12 @@ public final class WireRegistry {
         return connections.values().stream().map(Registered::view);
     }
 
-    /**
-     * Starts closing a connection.
-     *
-     * @throws BrokerException {@code NOT_FOUND}
-     */
-    public void disconnect(String vpnName, long id) {
+    /** Starts closing a connection, if it is still open. */
+    public void disconnect(long id) {
         Registered connection = connections.get(id);
-        if (connection == null || !connection.view().vpnName().equals(vpnName)) {
-            throw new BrokerException(ErrorCode.NOT_FOUND, "Connection " + id + " does not exist");
+        if (connection != null) {
+            connection.disconnect().run();
         }
-        connection.disconnect().run();
     }
 
     public Traffic traffic(Protocol protocol) {

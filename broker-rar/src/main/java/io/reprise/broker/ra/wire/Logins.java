@@ -5,6 +5,12 @@ import io.reprise.broker.model.access.Credentials;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.wire.CloseReason;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -56,7 +62,30 @@ final class Logins {
         return new WireClient(vpnName, identity, broker.vpn(vpnName, identity));
     }
 
-    synchronized void refreshServerState() {
+    /** Disconnects the clients that would no longer be admitted, checking each user and address once. */
+    void recheck(Collection<WireConnection> connections) {
+        refreshServerState();
+        record Admission(String vpnName, ClientIdentity identity) {}
+        Map<Admission, List<WireConnection>> groups = new HashMap<>();
+        for (WireConnection connection : connections) {
+            WireClient client = connection.client();
+            if (client != null) {
+                groups.computeIfAbsent(new Admission(client.vpnName(), client.identity()), first -> new ArrayList<>())
+                        .add(connection);
+            }
+        }
+        groups.forEach((admission, group) -> {
+            try {
+                admit(admission.vpnName(), admission.identity());
+            } catch (BrokerException e) {
+                CloseReason reason =
+                        e.code() == ErrorCode.ACCESS_DENIED ? CloseReason.LOGIN_REFUSED : CloseReason.UNAVAILABLE;
+                group.forEach(connection -> connection.disconnect(reason, String.valueOf(e.getMessage())));
+            }
+        });
+    }
+
+    private synchronized void refreshServerState() {
         suspended = serverSuspended.getAsBoolean();
     }
 

@@ -110,7 +110,7 @@ final class SocketWatch extends ChannelDuplexHandler {
         context.fireChannelWritabilityChanged();
     }
 
-    /** Unsent data counts towards the buffer budget once the peer has stopped reading it. */
+    /** Unsent data counts towards the buffer budget if it exceeds one message or the peer has stopped reading. */
     private void watchStall(Duration stalled) {
         Duration interval =
                 Duration.ofMillis(Math.min(1000, settings.idleTimeout().toMillis()));
@@ -119,6 +119,7 @@ final class SocketWatch extends ChannelDuplexHandler {
             Duration total = stalled.plus(interval);
             if (writtenBytes - unsentBytes() > flushedBefore) {
                 watchStall(Duration.ZERO);
+                chargeStalled(Math.max(0, unsentBytes() - settings.maxMessageBytes()));
             } else if (total.compareTo(settings.idleTimeout()) >= 0) {
                 connection.disconnect(
                         CloseReason.TIMEOUT, "The client has read nothing for " + total.toMillis() + " ms");

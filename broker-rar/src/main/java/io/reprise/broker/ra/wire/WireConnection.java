@@ -11,7 +11,6 @@ import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.NetUtil;
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.wire.CloseReason;
 import io.reprise.broker.model.wire.ConnectionView;
@@ -168,18 +167,10 @@ public final class WireConnection {
         return admitted.vpn().named(clientId);
     }
 
-    /** Disconnects a client that would no longer be admitted. Worker threads only. */
-    void recheckAdmission() {
-        WireClient admitted = client;
-        try {
-            if (admitted != null) {
-                context.logins().admit(admitted.vpnName(), admitted.identity());
-            }
-        } catch (BrokerException e) {
-            disconnect(
-                    e.code() == ErrorCode.ACCESS_DENIED ? CloseReason.LOGIN_REFUSED : CloseReason.UNAVAILABLE,
-                    String.valueOf(e.getMessage()));
-        }
+    /** Null before the login. Any thread. */
+    @Nullable
+    WireClient client() {
+        return client;
     }
 
     /** Disconnects the client when it has been silent for this long; zero for never. */

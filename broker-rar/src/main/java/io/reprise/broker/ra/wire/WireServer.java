@@ -104,8 +104,7 @@ public final class WireServer implements AutoCloseable {
     private void check() {
         try {
             retryListeners();
-            context.logins().refreshServerState();
-            connections.forEach(WireConnection::recheckAdmission);
+            context.logins().recheck(connections);
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.WARNING, "The periodic check of the listeners failed", e);
         }

@@ -15,6 +15,7 @@ import io.reprise.broker.web.live.SnapshotResource;
 import io.reprise.broker.web.management.NotBuilt;
 import io.reprise.broker.web.management.client.ActivationResource;
 import io.reprise.broker.web.management.client.ClientResource;
+import io.reprise.broker.web.management.client.ConnectionResource;
 import io.reprise.broker.web.management.client.FlowResource;
 import io.reprise.broker.web.management.client.RejectionResource;
 import io.reprise.broker.web.management.endpoint.MonitorEndpoints;
@@ -76,6 +77,7 @@ public final class RepriseApplication extends Application {
                 new ReplayLogActions(source, clock),
                 new Messages(source),
                 new ActivationResource(source),
+                new ConnectionResource(source),
                 new Snapshots(source),
                 new AlarmResource(source),
                 new ClientResource(source),

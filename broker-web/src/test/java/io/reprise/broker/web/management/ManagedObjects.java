@@ -8,6 +8,7 @@ import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.web.management.client.ActivationResource;
 import io.reprise.broker.web.management.client.ClientResource;
+import io.reprise.broker.web.management.client.ConnectionResource;
 import io.reprise.broker.web.management.client.FlowResource;
 import io.reprise.broker.web.management.client.RejectionResource;
 import io.reprise.broker.web.management.endpoint.EndpointCollection;
@@ -81,6 +82,8 @@ public final class ManagedObjects {
         objects.put("MonitorMsgVpnActivation", figures(ActivationResource.COLUMNS));
         objects.put("MonitorMsgVpnSnapshot", figures(SnapshotListing.columns(true)));
         objects.put("MonitorMsgVpnAlarm", figures(AlarmResource.COLUMNS));
+        objects.put("MonitorMsgVpnConnection", figures(ConnectionResource.COLUMNS));
+        objects.put("MonitorMsgVpnListener", figures(ConnectionResource.LISTENER_COLUMNS));
         objects.put("MonitorMsgVpnClient", figures(ClientResource.COLUMNS));
         objects.put("MonitorMsgVpnTransaction", figures(TransactionResource.COLUMNS));
         objects.put("MonitorMsgVpnRejection", figures(RejectionResource.COLUMNS));

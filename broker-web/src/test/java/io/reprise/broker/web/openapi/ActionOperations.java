@@ -94,6 +94,11 @@ final class ActionOperations {
                         .tells("TrimmedMsgs")
                         .refuses(ErrorCode.MISSING_PARAMETER),
                 Description.of(
+                                "ConnectionResource.disconnect",
+                                "Closes an AMQP or MQTT connection. The client may reconnect.")
+                        .takes("Nothing", EMPTY)
+                        .tells("MonitorMsgVpnConnection"),
+                Description.of(
                                 "ActivationResource.act",
                                 "Applies the {action} action to a bean on this server. The effect does "
                                         + "not survive a restart.")

@@ -300,6 +300,14 @@ final class ManagementOperations {
                         .list("MonitorMsgVpnTransaction"),
                 Description.of("TransactionResource.read", "A prepared XA branch.")
                         .object("MonitorMsgVpnTransaction"),
+                Description.of(
+                                "ConnectionResource.listeners",
+                                "Lists the open AMQP and MQTT ports, which all VPNs share.")
+                        .list("MonitorMsgVpnListener"),
+                Description.of("ConnectionResource.list", "Lists a VPN's AMQP and MQTT connections on this server.")
+                        .list("MonitorMsgVpnConnection"),
+                Description.of("ConnectionResource.read", "An AMQP or MQTT connection.")
+                        .object("MonitorMsgVpnConnection"),
                 Description.of("FlowResource.list", "Lists the flows of a {endpoint} in bind order.")
                         .list("MonitorMsgVpn{Endpoint}TxFlow"),
                 Description.of("FlowResource.read", "A flow bound to a {endpoint}.")

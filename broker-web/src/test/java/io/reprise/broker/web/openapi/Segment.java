@@ -36,6 +36,7 @@ enum Segment {
             "activations", "Activation", "activationName", "string", "The name of the activation.", "shop.OrderBean#1"),
     CLIENTS("clients", "Client", "clientName", "string", "The name of the client. Encode / as %2F.", "alice@10.0.0.7"),
     TRANSACTIONS("transactions", "Transaction", "xid", "string", "The XID of the branch.", "131077:0a1b:01"),
+    CONNECTIONS("connections", "Connection", "connectionId", "integer", "The number of the connection.", "1"),
     FLOWS("txFlows", "TxFlow", "flowId", "integer", "The number of the flow on its endpoint.", "1"),
     REJECTIONS("rejections", "Rejection", "reason", "string", "Why messages were refused.", ""),
     SNAPSHOTS("snapshots", "Snapshot", "subject", "string", "The subject. Encode / as %2F.", "prices/ACME"),

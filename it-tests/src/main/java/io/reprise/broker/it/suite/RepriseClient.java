@@ -1,5 +1,7 @@
 package io.reprise.broker.it.suite;
 
+import io.reprise.broker.model.wire.ListenerView;
+import io.reprise.broker.model.wire.Protocol;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -15,10 +17,12 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jboss.dmr.ModelNode;
@@ -266,6 +270,32 @@ public final class RepriseClient {
         return call("GET", path, new ModelNode()).get("data").asList().stream()
                 .map(alarm -> alarm.get("detail").asString())
                 .toList();
+    }
+
+    /** Waits until the {@code amqp}, {@code amqps}, {@code mqtt} or {@code mqtts} listener is open, and returns its URI. */
+    public URI awaitListener(String scheme, Duration atMost) {
+        return Awaitility.await("the " + scheme + " listener")
+                .atMost(atMost)
+                .pollInterval(LOOK_EVERY)
+                .until(
+                        () -> listeners()
+                                .filter(uri -> uri.getScheme().equals(scheme))
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private Stream<URI> listeners() {
+        return call("GET", "SEMP/v2/monitor/msgVpns/" + vpn + "/listeners", new ModelNode())
+                .get("data")
+                .asList()
+                .stream()
+                .map(row -> new ListenerView(
+                                Protocol.valueOf(row.get("protocol").asString().toUpperCase(Locale.ROOT)),
+                                row.get("tlsEnabled").asBoolean(),
+                                row.get("address").asString(),
+                                row.get("port").asInt())
+                        .uri());
     }
 
     /** Messages on the queue now, in flight ones too. */

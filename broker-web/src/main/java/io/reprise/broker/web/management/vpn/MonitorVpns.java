@@ -45,6 +45,8 @@ public final class MonitorVpns {
             "clients",
             "transactions",
             "activations",
+            "connections",
+            "listeners",
             "restDeliveryPoints",
             "aclProfiles",
             "clientUsernames",

@@ -1,0 +1,77 @@
+package io.reprise.broker.engine.metrics;
+
+import io.prometheus.metrics.core.metrics.CounterWithCallback;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.model.wire.Protocol;
+import io.reprise.broker.model.wire.Traffic;
+import io.reprise.broker.model.wire.WireRegistry;
+import java.util.EnumSet;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** The metrics of the AMQP and MQTT listeners. They have no VPN label, because a socket has no VPN before login. */
+final class WireMetrics {
+    private final PrometheusRegistry registry;
+    private final WireRegistry wire;
+
+    WireMetrics(PrometheusRegistry registry, WireRegistry wire) {
+        this.registry = registry;
+        this.wire = wire;
+    }
+
+    void register() {
+        GaugeWithCallback.builder()
+                .name("reprise_wire_connections")
+                .help("Open AMQP and MQTT connections that have logged in.")
+                .labelNames("protocol")
+                .callback(
+                        callback -> eachProtocol(protocol -> callback.call(openConnections(protocol), protocol.slug())))
+                .register(registry);
+        CounterWithCallback.builder()
+                .name("reprise_wire_disconnects_total")
+                .help("Closed AMQP and MQTT sockets by reason; see docs/listeners.md.")
+                .labelNames("protocol", "reason")
+                .callback(callback -> eachProtocol(protocol -> {
+                    for (CloseReason reason : CloseReason.values()) {
+                        callback.call(wire.closedCount(protocol, reason), protocol.slug(), reason.slug());
+                    }
+                }))
+                .register(registry);
+        traffic(
+                "reprise_wire_received_messages_total",
+                "Messages received from AMQP and MQTT clients.",
+                Traffic::receivedMessages);
+        traffic("reprise_wire_sent_messages_total", "Messages sent to AMQP and MQTT clients.", Traffic::sentMessages);
+        traffic(
+                "reprise_wire_received_bytes_total",
+                "Bytes received from AMQP and MQTT clients, after decryption.",
+                Traffic::receivedBytes);
+        traffic(
+                "reprise_wire_sent_bytes_total",
+                "Bytes sent to AMQP and MQTT clients, before encryption.",
+                Traffic::sentBytes);
+    }
+
+    private long openConnections(Protocol protocol) {
+        return wire.connections()
+                .filter(connection -> connection.listener().protocol() == protocol)
+                .count();
+    }
+
+    private void traffic(String name, String help, Function<Traffic, LongAdder> counter) {
+        CounterWithCallback.builder()
+                .name(name)
+                .help(help)
+                .labelNames("protocol")
+                .callback(callback -> eachProtocol(protocol ->
+                        callback.call(counter.apply(wire.traffic(protocol)).doubleValue(), protocol.slug())))
+                .register(registry);
+    }
+
+    private static void eachProtocol(Consumer<Protocol> action) {
+        EnumSet.allOf(Protocol.class).forEach(action);
+    }
+}

@@ -1,0 +1,70 @@
+package io.reprise.broker.ra.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.reprise.broker.model.documentation.CheckedInDocument;
+import io.reprise.broker.model.documentation.MarkdownTable;
+import io.reprise.broker.model.wire.ListenerView;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class WireSettingsTest {
+    @Test
+    void listenersAreOffUntilEnabledAndThenOnLoopback() {
+        assertThat(WireSettings.read(Map.of("other", "x")).listeners()).isEmpty();
+        assertThat(WireSettings.read(Map.of("reprise.wire.amqp.enabled", " TRUE "))
+                        .listeners())
+                .extracting(ListenerView::uri)
+                .containsExactly(URI.create("amqp://127.0.0.1:5672"));
+    }
+
+    @Test
+    void plainTextBeyondLoopbackNeedsConsent() {
+        Map<String, String> properties =
+                new HashMap<>(Map.of("reprise.wire.mqtt.enabled", "true", "reprise.wire.address", "0.0.0.0"));
+        assertThatThrownBy(() -> WireSettings.read(properties)).hasMessageContaining("reprise.wire.allowPlainText");
+
+        properties.put("reprise.wire.allowPlainText", "true");
+
+        assertThat(WireSettings.read(properties).listeners()).hasSize(1);
+    }
+
+    @Test
+    void tlsNeedsAContext() {
+        assertThatThrownBy(() -> WireSettings.read(Map.of("reprise.wire.amqps.enabled", "true")))
+                .hasMessageContaining("reprise.wire.sslContext");
+    }
+
+    @Test
+    void namesEveryProblem() {
+        Map<String, String> wrong = Map.of(
+                "reprise.wire.amqp.port", "70000", "reprise.wire.maxLinks", "many", "reprise.wire.amqp.enable", "true");
+
+        assertThatThrownBy(() -> WireSettings.read(wrong))
+                .hasMessageContainingAll(wrong.keySet().toArray(String[]::new));
+    }
+
+    @Test
+    void theReferencePageMatchesTheDeclarations() {
+        MarkdownTable table = new MarkdownTable("Property", "Allowed", "Default", "Meaning");
+        WireKeys.ALL
+                .all()
+                .forEach(key -> table.row(
+                        "`" + key.name() + "`",
+                        key.allowed(),
+                        key.defaultValue().equals("") ? "empty" : "`" + key.defaultValue() + "`",
+                        key.text()));
+
+        CheckedInDocument.named("listener-settings.md").mustBe("""
+                # Listener settings
+
+                Generated from `WireKeys`; do not edit. These system properties configure the
+                [AMQP and MQTT listeners](listeners.md). They are read when the broker is deployed. An unknown name or
+                invalid value fails the deployment.
+
+                """ + table);
+    }
+}

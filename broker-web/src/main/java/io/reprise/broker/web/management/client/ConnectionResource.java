@@ -1,0 +1,157 @@
+package io.reprise.broker.web.management.client;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.wire.ConnectionView;
+import io.reprise.broker.model.wire.ListenerView;
+import io.reprise.broker.model.wire.WireRegistry;
+import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.management.ActionBody;
+import io.reprise.broker.web.management.RowListing;
+import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.Columns;
+import io.reprise.broker.web.semp.ListQuery;
+import io.reprise.broker.web.semp.ObjectQuery;
+import io.reprise.broker.web.semp.Row;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.io.InputStream;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The AMQP and MQTT listeners of this server, and a VPN's connections to them. Times are Unix seconds. */
+@Path("SEMP/v2")
+@Produces(MediaType.APPLICATION_JSON)
+public final class ConnectionResource {
+    public static final Columns LISTENER_COLUMNS = Columns.none()
+            .and("protocol", String.class)
+            .and("tlsEnabled", Boolean.class)
+            .and("address", String.class)
+            .and("port", Long.class);
+    public static final Columns COLUMNS = Columns.none()
+            .and(VpnCall.VPN_NAME, String.class)
+            .and("connectionId", Long.class)
+            .and("protocol", String.class)
+            .and("tlsEnabled", Boolean.class)
+            .and(ClientResource.CLIENT_NAME, String.class)
+            .and(ClientResource.CLIENT_USERNAME, String.class)
+            .and("clientAddress", String.class)
+            .and("connectTime", Long.class)
+            .and("receivedMsgs", Long.class)
+            .and("sentMsgs", Long.class)
+            .and("receivedBytes", Long.class)
+            .and("sentBytes", Long.class);
+
+    private final BrokerSource source;
+
+    public ConnectionResource(BrokerSource source) {
+        this.source = source;
+    }
+
+    @GET
+    @Path("monitor/msgVpns/{vpn}/listeners")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response listeners(@BeanParam VpnCall call) {
+        List<Row> rows = registry(call).listeners().stream()
+                .map(listener -> row(call, listener))
+                .toList();
+        return ListQuery.answer(call.semp(), new RowListing(LISTENER_COLUMNS, rows));
+    }
+
+    @GET
+    @Path("monitor/msgVpns/{vpn}/connections")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response list(@BeanParam VpnCall call) {
+        return ListQuery.answer(
+                call.semp(),
+                new RowListing(
+                        COLUMNS,
+                        connections(call)
+                                .map(connection -> row(call, connection))
+                                .toList()));
+    }
+
+    @GET
+    @Path("monitor/msgVpns/{vpn}/connections/{id}")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response read(@BeanParam VpnCall call, @PathParam("id") String id) {
+        return ObjectQuery.read(call.semp(), COLUMNS)
+                .answer(row(call, existing(call, id)))
+                .build();
+    }
+
+    @PUT
+    @Path("action/msgVpns/{vpn}/connections/{id}/disconnect")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
+    public Response disconnect(@BeanParam VpnCall call, @PathParam("id") String id, InputStream json) {
+        ActionBody.requireEmpty(call.semp(), json);
+        ObjectQuery query = ObjectQuery.read(call.semp(), COLUMNS);
+        ConnectionView connection = existing(call, id);
+        registry(call).disconnect(connection.id());
+        return query.answer(row(call, connection)).build();
+    }
+
+    private WireRegistry registry(VpnCall call) {
+        Broker broker = source.broker();
+        broker.vpn(call.vpn());
+        return broker.shared(WireRegistry.class, WireRegistry::new);
+    }
+
+    private Stream<ConnectionView> connections(VpnCall call) {
+        return registry(call)
+                .connections()
+                .filter(connection -> connection.vpnName().equals(call.vpn()));
+    }
+
+    private ConnectionView existing(VpnCall call, String id) {
+        return connections(call)
+                .filter(connection -> Long.toString(connection.id()).equals(id))
+                .findFirst()
+                .orElseThrow(() -> new BrokerException(
+                        ErrorCode.NOT_FOUND, "Connection '" + id + "' does not exist in VPN '" + call.vpn() + "'"));
+    }
+
+    private static Row row(VpnCall call, ListenerView listener) {
+        Map<String, Object> attributes = new LinkedHashMap<>();
+        attributes.put("protocol", listener.protocol().slug());
+        attributes.put("tlsEnabled", listener.tls());
+        attributes.put("address", listener.address());
+        attributes.put("port", (long) listener.port());
+        return new Row(listener.scheme(), attributes, Map.of("uri", call.link("monitor", "listeners")));
+    }
+
+    private static Row row(VpnCall call, ConnectionView connection) {
+        Map<String, Object> attributes = new LinkedHashMap<>();
+        attributes.put(VpnCall.VPN_NAME, connection.vpnName());
+        attributes.put("connectionId", connection.id());
+        attributes.put("protocol", connection.listener().protocol().slug());
+        attributes.put("tlsEnabled", connection.listener().tls());
+        attributes.put(ClientResource.CLIENT_NAME, connection.clientName());
+        attributes.put(ClientResource.CLIENT_USERNAME, connection.identity().username());
+        attributes.put("clientAddress", connection.identity().address());
+        attributes.put("connectTime", connection.connectedAt().getEpochSecond());
+        attributes.put("receivedMsgs", connection.traffic().receivedMessages().sum());
+        attributes.put("sentMsgs", connection.traffic().sentMessages().sum());
+        attributes.put("receivedBytes", connection.traffic().receivedBytes().sum());
+        attributes.put("sentBytes", connection.traffic().sentBytes().sum());
+        String sortKey = HexFormat.of().toHexDigits(connection.id());
+        return new Row(
+                sortKey,
+                attributes,
+                Map.of("uri", call.link("monitor", "connections", Long.toString(connection.id()))));
+    }
+}
