@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * nothing, and a backlog of any size costs no more memory than the cache. Thread-safe; blocks for the database on a miss.
  */
 public final class MessageReader {
+    private static final System.Logger LOG = System.getLogger(MessageReader.class.getName());
     private static final int READ_AHEAD_ENTRIES = 64;
     private static final long READ_AHEAD_BYTES = 1 << 20;
 
@@ -46,7 +47,7 @@ public final class MessageReader {
     /**
      * Reads a message.
      *
-     * @return null if the log no longer has it
+     * @return null if the log no longer has it, or its entry's head is damaged
      * @throws BrokerException {@code CORRUPT_BODY} if its bytes are damaged: it alone can't be delivered [LOG.md L11]
      * @throws io.reprise.broker.engine.store.StoreUnavailableException if the database is away
      */
@@ -125,6 +126,13 @@ public final class MessageReader {
     }
 
     private static LoadedEntry decode(LogEntry entry) {
+        if (!EntryCodec.isIntact(entry.head())) {
+            LOG.log(
+                    System.Logger.Level.ERROR,
+                    "Log entry " + entry.commitNo() + " of VPN '" + entry.vpn() + "' is damaged: messages "
+                            + entry.firstMsgId() + " to " + entry.lastMsgId() + " cannot be read");
+            return new LoadedEntry(List.of(), new byte[0]);
+        }
         byte[] body = entry.body();
         return new LoadedEntry(EntryCodec.decode(entry.head()).messages(), body == null ? new byte[0] : body);
     }

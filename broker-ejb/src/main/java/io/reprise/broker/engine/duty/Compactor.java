@@ -45,6 +45,10 @@ public final class Compactor implements Duty {
             return;
         }
         LogEntry entry = rows.get(0);
+        if (!EntryCodec.isIntact(entry.head())) {
+            markCompacted(entry); // otherwise every run would select it again
+            return;
+        }
         byte[] body = entry.body();
         EntryHead head = EntryCodec.decode(entry.head());
         boolean holdsBranch = head.effects().stream().anyMatch(effect -> effect instanceof BranchPrepared);
@@ -55,8 +59,12 @@ public final class Compactor implements Duty {
         LogEntry compacted = compacted(entry, head, body, alive);
         core.store().rewriteEntry(compacted);
         deleteUploads(head, alive);
+        markCompacted(compacted);
+    }
+
+    private void markCompacted(LogEntry compacted) {
         core.atBoundary(state -> {
-            new Checkpointing(core.store().vpn(), state).entryRewritten(commitNo, compacted.bodyBytes());
+            new Checkpointing(core.store().vpn(), state).entryRewritten(compacted.commitNo(), compacted.bodyBytes());
             return true;
         });
     }

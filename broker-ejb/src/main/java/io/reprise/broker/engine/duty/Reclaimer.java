@@ -53,7 +53,10 @@ public final class Reclaimer implements Duty {
                 state -> dead.stream().filter(state.entries()::hasUploads).toList());
         for (long commitNo : withUploads) {
             for (LogEntry entry : core.store().readHeads(commitNo, commitNo)) {
-                collect(EntryCodec.decode(entry.head()), uploads);
+                // The uploads of a damaged entry are left to the sweep after the next start.
+                if (EntryCodec.isIntact(entry.head())) {
+                    collect(EntryCodec.decode(entry.head()), uploads);
+                }
             }
         }
         if (!uploads.isEmpty()) {
@@ -70,7 +73,7 @@ public final class Reclaimer implements Duty {
         }
     }
 
-    private static void collect(List<MessageSlot> slots, List<UploadRef> uploads) {
+    static void collect(List<MessageSlot> slots, List<UploadRef> uploads) {
         for (MessageSlot slot : slots) {
             UploadRef upload = slot.body().upload();
             if (upload != null && !uploads.contains(upload)) {

@@ -30,8 +30,16 @@ public final class UploadSweeper implements Duty {
             return;
         }
         List<UploadRef> referenced = new ArrayList<>();
+        // After a log repair, only the checkpoint may know a branch's uploads.
+        core.atBoundary(state -> List.copyOf(state.branches()))
+                .forEach(branch -> Reclaimer.collect(branch.work().messages(), referenced));
         for (long commitNo : core.atBoundary(state -> state.entries().withUploads())) {
             for (LogEntry entry : core.store().readHeads(commitNo, commitNo)) {
+                if (!EntryCodec.isIntact(entry.head())) {
+                    // Any upload could belong to this entry, whose head may yet be restored.
+                    swept = true;
+                    return;
+                }
                 Reclaimer.collect(EntryCodec.decode(entry.head()), referenced);
             }
         }

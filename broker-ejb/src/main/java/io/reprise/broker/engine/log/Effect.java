@@ -139,6 +139,10 @@ public sealed interface Effect {
             long timeMillis)
             implements Effect {}
 
+    /** A replay passed an unreadable entry, which held this many logged messages between the two ids. */
+    record ReplaySkipped(long endpointId, int generation, long firstMsgId, long lastMsgId, long messages)
+            implements Effect {}
+
     /** A replay's range is done: what was held back is the endpoint's backlog, behind what is still there of the copies [LOG.md L21]. */
     record ReplayJoined(long endpointId, int generation) implements Effect {}
 

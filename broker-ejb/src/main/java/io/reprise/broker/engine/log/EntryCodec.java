@@ -19,6 +19,7 @@ import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
 import io.reprise.broker.engine.log.Effect.ReplayJoined;
+import io.reprise.broker.engine.log.Effect.ReplaySkipped;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import io.reprise.broker.engine.log.Effect.Trimmed;
 import io.reprise.broker.model.message.MalformedWireException;
@@ -61,6 +62,7 @@ public final class EntryCodec {
     private static final int REPLAY_JOINED = 20;
     private static final int BRANCH_RESOLVED = 21;
     private static final int BRANCH_FORGOTTEN = 22;
+    private static final int REPLAY_SKIPPED = 24;
 
     private EntryCodec() {}
 
@@ -94,7 +96,7 @@ public final class EntryCodec {
      */
     public static EntryHead decode(byte[] encoded) {
         int length = encoded.length - CHECKSUM_BYTES;
-        if (length < 1 || new WireReader(encoded, length, CHECKSUM_BYTES).readInt() != crc32c(encoded, 0, length)) {
+        if (!isIntact(encoded)) {
             throw new MalformedWireException("entry head of " + encoded.length + " bytes: checksum does not match");
         }
         WireReader in = new WireReader(encoded, 0, length);
@@ -114,6 +116,12 @@ public final class EntryCodec {
         }
         in.requireEnd();
         return new EntryHead(lastMsgId, lastTimeMillis, loggedCount, loggedBytes, messages, effects);
+    }
+
+    /** Returns whether a head matches its checksum. An intact head may still be of a newer format. */
+    public static boolean isIntact(byte[] encoded) {
+        int length = encoded.length - CHECKSUM_BYTES;
+        return length > 0 && new WireReader(encoded, length, CHECKSUM_BYTES).readInt() == crc32c(encoded, 0, length);
     }
 
     /** The CRC-32C of a range. */
@@ -187,6 +195,8 @@ public final class EntryCodec {
             ReplayCodec.write(out.writeByte(REPLAY_STARTED), started);
         } else if (effect instanceof Fed fed) {
             ReplayCodec.write(out.writeByte(FED), fed);
+        } else if (effect instanceof ReplaySkipped skipped) {
+            ReplayCodec.write(out.writeByte(REPLAY_SKIPPED), skipped);
         } else if (effect instanceof ReplayJoined joined) {
             ReplayCodec.write(out.writeByte(REPLAY_JOINED), joined);
         } else if (effect instanceof ReplayEnded ended) {
@@ -222,6 +232,7 @@ public final class EntryCodec {
             case TRIMMED -> new Trimmed(in.readVarLong(), in.readVarLong(), in.readVarLong());
             case REPLAY_STARTED -> ReplayCodec.readStarted(in);
             case FED -> ReplayCodec.readFed(in);
+            case REPLAY_SKIPPED -> ReplayCodec.readSkipped(in);
             case REPLAY_JOINED -> ReplayCodec.readJoined(in);
             case REPLAY_ENDED -> ReplayCodec.readEnded(in);
             default -> throw new MalformedWireException("effect " + tag + " is unknown: written by a newer broker");

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.log;
 import io.reprise.broker.engine.log.Effect.Fed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
 import io.reprise.broker.engine.log.Effect.ReplayJoined;
+import io.reprise.broker.engine.log.Effect.ReplaySkipped;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
@@ -133,5 +134,15 @@ final class ReplayCodec {
             throw new MalformedWireException("replay failure " + failure + ", allowed 0-" + (failures.length - 1));
         }
         return new ReplayEnded(endpointId, generation, failures[failure], in.readVarLong());
+    }
+
+    static void write(WireWriter out, ReplaySkipped skipped) {
+        out.writeVarLong(skipped.endpointId()).writeVarInt(skipped.generation());
+        out.writeVarLong(skipped.firstMsgId()).writeVarLong(skipped.lastMsgId()).writeVarLong(skipped.messages());
+    }
+
+    static ReplaySkipped readSkipped(WireReader in) {
+        return new ReplaySkipped(
+                in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarLong(), in.readVarLong());
     }
 }

@@ -85,7 +85,8 @@ public final class ExpirySweeper implements Duty {
                 // Nothing is left there: what comes next may expire at any time.
                 return Math.min(nowMillis, nextLookMillis);
             }
-            if (page.expired() == 0) {
+            // A page of unreadable messages says nothing about those behind it.
+            if (page.expired() == 0 && page.nextExpiryMillis() != Long.MAX_VALUE) {
                 return nextLookMillis;
             }
             from = page.lastMsgId() + 1;

@@ -9,6 +9,7 @@ import io.reprise.broker.engine.log.Effect.Delayed;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.selector.Selector;
+import io.reprise.broker.engine.state.BacklogAudit;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.delivery.DeathReason;
@@ -23,6 +24,7 @@ import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +41,7 @@ final class MessageActions {
     private final VpnCore core;
     private final EndpointConfig endpoint;
     private final EndpointDispatch dispatch;
+    private final Map<Long, Integer> damagedSizes = new HashMap<>();
 
     MessageActions(VpnCore core, EndpointConfig endpoint, EndpointDispatch dispatch) {
         this.core = core;
@@ -164,7 +167,7 @@ final class MessageActions {
         try {
             for (long msgId : seized) {
                 MessageSlot slot = core.reader().slot(msgId);
-                refs.add(dispatch.ref(msgId, slot == null ? 0 : slot.sizeBytes()));
+                refs.add(dispatch.ref(msgId, slot == null ? damagedSize(msgId) : slot.sizeBytes()));
             }
             done = true;
             return refs;
@@ -173,6 +176,31 @@ final class MessageActions {
                 dispatch.seizures().restore(seized);
             }
         }
+    }
+
+    /** The size was in the damaged head, so it is derived from the quota usage that the readable messages do not explain. */
+    private int damagedSize(long msgId) {
+        while (!damagedSizes.containsKey(msgId)) {
+            Optional<BacklogAudit> before = audit(msgId);
+            if (before.isEmpty()) {
+                return 0;
+            }
+            BacklogAudit.Result result = before.get().run(core.store(), core.entries());
+            // A message that was consumed and reclaimed during the audit looks unreadable too.
+            if (audit(msgId)
+                    .filter(after -> result.unreadable().stream().allMatch(after::contains))
+                    .isPresent()) {
+                damagedSizes.put(msgId, 0);
+                damagedSizes.putAll(result.estimatedSizes());
+            }
+        }
+        return damagedSizes.getOrDefault(msgId, 0);
+    }
+
+    private Optional<BacklogAudit> audit(long msgId) {
+        return core.atBoundary(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
+                .filter(on -> on.contains(msgId))
+                .map(on -> new BacklogAudit(on, on.generationOf(msgId))));
     }
 
     // ---- dead letters ----
@@ -286,7 +314,10 @@ final class MessageActions {
 
     private Candidate existing(long msgId) {
         requireThere(msgId);
-        return read(msgId, null).orElseThrow(() -> missing(msgId));
+        return read(msgId, null).orElseThrow(() -> {
+            requireThere(msgId);
+            return notAllowed(msgId, "is damaged and can only be deleted");
+        });
     }
 
     private void requireThere(long msgId) {

@@ -44,8 +44,10 @@ final class MessageListing {
             long last = from;
             int most = limit - views.size();
             List<Long> ids = core.atBoundary(state -> MessagePages.after(state, endpoint.id(), last, most));
-            ids.forEach(id ->
-                    Optional.ofNullable(core.reader().slot(id)).map(this::view).ifPresent(views::add));
+            ids.forEach(id -> Optional.ofNullable(core.reader().slot(id))
+                    .map(this::view)
+                    .or(() -> damaged(id))
+                    .ifPresent(views::add));
             if (ids.size() < most) {
                 return views;
             }
@@ -54,11 +56,32 @@ final class MessageListing {
         return views;
     }
 
+private boolean isPresent(long msgId) { return core.atBoundary(state -> MessagePages.after(state, endpoint.id(), msgId - 1, 1)).contains(msgId); }
+
     Optional<Message> content(long msgId) {
-        boolean present = core.atBoundary(state -> MessagePages.after(state, endpoint.id(), msgId - 1, 1))
-                .contains(msgId);
-        return Optional.ofNullable(present ? core.reader().read(msgId) : null)
+        return Optional.ofNullable(isPresent(msgId) ? core.reader().read(msgId) : null)
                 .map(stored -> MessageCodec.decode(stored.content()));
+}
+
+    /** Describes a message whose entry cannot be read. Empty if the message has just left the endpoint. */
+    private Optional<MessageView> damaged(long msgId) {
+        if (!isPresent(msgId)) {
+            return Optional.empty();
+        }
+        return Optional.of(new MessageView(
+                msgId,
+                new ReplicationGroupMsgId(originBits, msgId),
+                "",
+                0,
+                0,
+                0,
+                0,
+                dispatch.whereabouts(msgId).attempts(),
+                MessageState.HELD,
+                0,
+                "damaged",
+                Optional.empty()));
+
     }
 
     private MessageView view(MessageSlot slot) {

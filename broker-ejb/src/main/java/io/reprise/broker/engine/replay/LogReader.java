@@ -43,9 +43,9 @@ public final class LogReader {
      * @param slots in the order asked for; perhaps none, though there are more
      * @param scannedThroughMsgId how far was looked, this id included: the next page goes on from it
      * @param isLast whether nothing was left to look at
-     * @param lostMsgs messages that the log should have up to there, and that can't be read: their head is damaged or gone
+     * @param lost the entries up to there whose head is damaged or missing
      */
-    public record Page(List<MessageSlot> slots, long scannedThroughMsgId, boolean isLast, long lostMsgs) {}
+    public record Page(List<MessageSlot> slots, long scannedThroughMsgId, boolean isLast, List<LoggedEntry> lost) {}
 
     /**
      * The next messages after an id and up to another, rising.
@@ -62,7 +62,7 @@ public final class LogReader {
                 ? throughMsgId
                 : Math.min(throughMsgId, entries.get(read.entries() - 1).lastMsgId());
         read.slots().removeIf(slot -> slot.msgId() <= msgId || slot.msgId() > throughMsgId);
-        return new Page(read.slots(), scanned, isLast, read.lostMsgs());
+        return new Page(read.slots(), scanned, isLast, read.lost());
     }
 
     /**
@@ -78,7 +78,7 @@ public final class LogReader {
         long scanned = isLast ? 0 : entries.get(read.entries() - 1).firstMsgId();
         read.slots().removeIf(slot -> slot.msgId() >= msgId);
         read.slots().sort(Comparator.comparingLong(MessageSlot::msgId).reversed());
-        return new Page(read.slots(), scanned, isLast, read.lostMsgs());
+        return new Page(read.slots(), scanned, isLast, read.lost());
     }
 
     /** From which id on the log's messages were taken in at this time or later; 0 if none was. At once, by the index. */
@@ -156,7 +156,7 @@ public final class LogReader {
      * @param entries how many of them were looked at, from the first
      * @param slots their logged messages, rising
      */
-    private record Read(int entries, List<MessageSlot> slots, long lostMsgs) {}
+    private record Read(int entries, List<MessageSlot> slots, List<LoggedEntry> lost) {}
 
     /** Reads as many of the entries as a page has room for. */
     private Read read(List<LoggedEntry> entries) {
@@ -169,27 +169,30 @@ public final class LogReader {
         while (looked > 1 && !heads.containsKey(commitNos.get(looked - 1)) && !heads.isEmpty()) {
             looked--;
         }
-        long lost = 0;
+        List<LoggedEntry> lost = new ArrayList<>();
         for (LoggedEntry entry : entries.subList(0, looked)) {
-            lost += collect(entry, heads.get(entry.commitNo()), trimmed, slots);
+            if (!collect(entry, heads.get(entry.commitNo()), trimmed, slots)) {
+                lost.add(entry);
+            }
         }
         return new Read(looked, slots, lost);
     }
 
-    /** Adds what the log holds of an entry; how many messages are lost. */
-    private long collect(LoggedEntry entry, @Nullable LogEntry head, long trimmed, List<MessageSlot> slots) {
+    /** Adds what the log holds of an entry. Returns false if its messages are lost. */
+    private boolean collect(LoggedEntry entry, @Nullable LogEntry head, long trimmed, List<MessageSlot> slots) {
         if (entry.lastMsgId() <= trimmed) {
-            return 0;
+            return true;
         }
         String fault = "is missing";
         if (head != null) {
             try {
-                for (MessageSlot slot : EntryCodec.decode(head.head()).messages()) {
+                List<MessageSlot> directory = EntryCodec.decode(head.head()).messages();
+                for (MessageSlot slot : directory) {
                     if (slot.logged() && slot.msgId() > trimmed) {
                         slots.add(slot);
                     }
                 }
-                return 0;
+                return !directory.isEmpty(); // a log repair leaves it empty
             } catch (MalformedWireException e) {
                 fault = "is damaged: " + e.getMessage();
             }
@@ -203,6 +206,6 @@ public final class LogReader {
                 entry.messages(),
                 entry.firstMsgId(),
                 entry.lastMsgId());
-        return entry.messages();
+        return false;
     }
 }

@@ -12,6 +12,7 @@ import io.reprise.broker.engine.log.Effect.Fed;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
 import io.reprise.broker.engine.log.Effect.ReplayJoined;
+import io.reprise.broker.engine.log.Effect.ReplaySkipped;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
@@ -162,10 +163,14 @@ final class ReplayDecider {
         }
         if (copies.rejected) {
             end(on, ReplayFailure.MESSAGE_REJECTED, draft);
-        } else if (!copies.complete) {
-            put(on, copies.cursor(feed.fromMsgId()), copies, draft);
         } else {
-            put(on, feed.throughMsgId(), copies, draft);
+            long cursorMsgId = copies.complete ? feed.throughMsgId() : copies.cursor(feed.fromMsgId());
+            // An entry beyond the new cursor is reported by a later step.
+            feed.lost().stream()
+                    .filter(entry -> Math.min(entry.lastMsgId(), replay.throughMsgId()) <= cursorMsgId)
+                    .forEach(entry -> draft.effect(new ReplaySkipped(
+                            on.id(), feed.generation(), entry.firstMsgId(), entry.lastMsgId(), entry.messages())));
+            put(on, cursorMsgId, copies, draft);
         }
         draft.include(operation, new Stored(0, copies.count()));
         return true;

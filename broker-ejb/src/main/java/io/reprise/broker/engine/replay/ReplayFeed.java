@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.state.LoggedIndex.LoggedEntry;
 import java.util.List;
 
 /**
@@ -11,9 +12,15 @@ import java.util.List;
  * @param fromMsgId where it stood
  * @param throughMsgId up to where it has looked
  * @param messages those that it selects, rising; at most {@link #MAX_MESSAGES}
+ * @param lost the unreadable entries that it came across
  */
 public record ReplayFeed(
-        long endpointId, int generation, long fromMsgId, long throughMsgId, List<MessageSlot> messages) {
+        long endpointId,
+        int generation,
+        long fromMsgId,
+        long throughMsgId,
+        List<MessageSlot> messages,
+        List<LoggedEntry> lost) {
     /** So many at most are put on an endpoint in one entry. */
     public static final int MAX_MESSAGES = 5_000;
 }

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.engine.state.LoggedIndex.LoggedEntry;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.replay.ReplayFailure;
 import io.reprise.broker.model.replay.ReplayState;
@@ -21,7 +22,6 @@ import java.util.Optional;
  * L23]. It holds nothing that counts: where the replay stands is in the log. One thread at a time.
  */
 final class ReplayFeeder {
-    private static final System.Logger LOG = System.getLogger(ReplayFeeder.class.getName());
 
     /** So many copies are on an endpoint without a consumer at most. */
     private static final int MOST_WITHOUT_CONSUMER = 1_000;
@@ -46,7 +46,7 @@ final class ReplayFeeder {
     private record Standing(EndpointReplay replay, long copies) {}
 
     /** What one look at the log found. */
-    private record Found(List<MessageSlot> messages, long throughMsgId) {}
+    private record Found(List<MessageSlot> messages, long throughMsgId, List<LoggedEntry> lost) {}
 
     /**
      * Goes on as far as it can now.
@@ -120,7 +120,12 @@ final class ReplayFeeder {
         Found found = look(replay, most);
         CommitOutcome outcome = new ReplayDecider(core)
                 .feed(new ReplayFeed(
-                        endpointId, replay.generation(), replay.cursorMsgId(), found.throughMsgId(), found.messages()))
+                        endpointId,
+                        replay.generation(),
+                        replay.cursorMsgId(),
+                        found.throughMsgId(),
+                        found.messages(),
+                        found.lost()))
                 .await();
         boolean noRoom = outcome instanceof CommitOutcome.Stored stored
                 && stored.messages() < found.messages().size();
@@ -133,18 +138,11 @@ final class ReplayFeeder {
                 core.directory().byId(endpointId),
                 replay.filters().stream().map(TopicFilter::of).toList());
         List<MessageSlot> messages = new ArrayList<>();
+        List<LoggedEntry> lost = new ArrayList<>();
         long looked = replay.cursorMsgId();
         for (int pages = 0; pages < PAGES_A_FEED && looked < replay.throughMsgId() && messages.size() < most; pages++) {
             LogReader.Page page = log.after(looked, replay.throughMsgId());
-            if (page.lostMsgs() > 0) {
-                LOG.log(
-                        System.Logger.Level.ERROR,
-                        "replay of endpoint {0}: {1} messages between {2} and {3} can''t be read and are left out",
-                        endpointId,
-                        page.lostMsgs(),
-                        looked,
-                        page.scannedThroughMsgId());
-            }
+            lost.addAll(page.lost());
             looked = page.scannedThroughMsgId();
             for (MessageSlot slot : page.slots()) {
                 if (selection.selects(slot)) {
@@ -156,6 +154,6 @@ final class ReplayFeeder {
                 }
             }
         }
-        return new Found(messages, looked);
+        return new Found(messages, looked, lost);
     }
 }

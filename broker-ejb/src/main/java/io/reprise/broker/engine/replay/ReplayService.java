@@ -179,7 +179,8 @@ public class ReplayService extends Feature<Replay> implements Replay {
                 remaining,
                 estimatedEndMillis(work, replay, remaining),
                 standing.heldBackMessages(),
-                standing.setAsideMessages());
+                standing.setAsideMessages(),
+                standing.replaySkippedMessages());
     }
 
     /** As if what is left took as long, message by message, as what is done. */

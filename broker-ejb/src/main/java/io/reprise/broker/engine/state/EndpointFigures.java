@@ -12,6 +12,7 @@ package io.reprise.broker.engine.state;
  * @param replayedMessages copies of a running replay that are on it
  * @param heldBackMessages live messages that wait for its replay's end
  * @param setAsideMessages that come back if its replay fails
+ * @param replaySkippedMessages logged messages that its last replay could not read
  */
 public record EndpointFigures(
         long messages,
@@ -22,9 +23,10 @@ public record EndpointFigures(
         EndpointReplay replay,
         long replayedMessages,
         long heldBackMessages,
-        long setAsideMessages) {
+        long setAsideMessages,
+        long replaySkippedMessages) {
     /** Of one that holds nothing, and was never replayed. */
-    public static final EndpointFigures NONE = new EndpointFigures(0, 0, 0, 0, 0, EndpointReplay.NONE, 0, 0, 0);
+    public static final EndpointFigures NONE = new EndpointFigures(0, 0, 0, 0, 0, EndpointReplay.NONE, 0, 0, 0, 0);
 
     /** Those of an endpoint as it is now; the committer's thread. */
     public static EndpointFigures of(EndpointState on) {
@@ -37,6 +39,7 @@ public record EndpointFigures(
                 on.replay(),
                 on.replayedMessages(),
                 on.heldBackMessages(),
-                on.setAsideMessages());
+                on.setAsideMessages(),
+                on.replaySkippedMessages());
     }
 }

@@ -32,6 +32,7 @@ public final class EndpointState {
     private final SpoolTotals totals;
     private final Consumer<UnitKey> dirty;
     private EndpointReplay replay = EndpointReplay.NONE;
+    private long replaySkippedMessages;
     private long totalAsOf;
     private long reservedMessages;
     private long reservedBytes;
@@ -102,6 +103,11 @@ public final class EndpointState {
     /** The facts of its replay. */
     public EndpointReplay replay() {
         return replay;
+    }
+
+    /** Returns how many logged messages the last replay could not read. */
+    public long replaySkippedMessages() {
+        return replaySkippedMessages;
     }
 
     /** Copies of a running replay that are on it. */
@@ -226,6 +232,16 @@ public final class EndpointState {
         return backlogs.published();
     }
 
+    /** Returns the backlogs whose bytes are counted together with this one's; see {@link #bytesLike}. */
+    List<Integer> generationsLike(int generation) {
+        return isReplayed(generation)
+                ? List.of(generation)
+                : publishedGenerations().stream()
+                        .filter(other ->
+                                backlogs.roles().of(other) == backlogs.roles().of(generation))
+                        .toList();
+    }
+
     /** The bytes of all backlogs that are there for the same as this one, a replay's copies apart. */
     public long bytesLike(int generation) {
         Role role = backlogs.roles().of(generation);
@@ -271,6 +287,7 @@ public final class EndpointState {
             backlogs.roles().load(in);
             replay = EndpointReplay.load(in);
             bytes.load(in);
+            replaySkippedMessages = in.hasMore() ? in.readVarLong() : 0;
             in.requireEnd();
         }
     }
@@ -285,6 +302,9 @@ public final class EndpointState {
         backlogs.roles().serialize(out);
         replay.serialize(out);
         bytes.serialize(out);
+        if (replaySkippedMessages > 0) {
+            out.writeVarLong(replaySkippedMessages);
+        }
         return out.toByteArray();
     }
 
@@ -442,8 +462,17 @@ public final class EndpointState {
         backlogs.roles().start(start.generation(), start.heldBack(), start.heldFromMsgId(), start.emptied());
         start.emptied().forEach(backlogs::drop);
         bytes.start();
+        replaySkippedMessages = 0;
         becomeReplay(replay.started(start));
         dirty.accept(new TotalKey(id));
+    }
+
+    void skip(long messages, long commitNo) {
+        if (commitNo > totalAsOf) {
+            replaySkippedMessages += messages;
+            change();
+            dirty.accept(new TotalKey(id));
+        }
     }
 
     /** Copies came. */

@@ -4,6 +4,7 @@ import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Fed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
 import io.reprise.broker.engine.log.Effect.ReplayJoined;
+import io.reprise.broker.engine.log.Effect.ReplaySkipped;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -36,6 +37,11 @@ final class ReplayFold {
                 for (long msgId : fed.msgIds()) {
                     placed.accept(msgId);
                 }
+            }
+        } else if (effect instanceof ReplaySkipped skipped) {
+            EndpointState endpoint = of(endpoints, skipped.endpointId(), skipped.generation());
+            if (endpoint != null) {
+                endpoint.skip(skipped.messages(), commitNo);
             }
         } else if (effect instanceof ReplayJoined joined) {
             EndpointState endpoint = of(endpoints, joined.endpointId(), joined.generation());

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.log.Effect.BranchResolved;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
+import io.reprise.broker.engine.log.Effect.ReplaySkipped;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import io.reprise.broker.engine.log.Effect.Trimmed;
 import io.reprise.broker.engine.log.EntryHead;
@@ -86,6 +87,12 @@ final class VpnEvents implements CommitListener {
                         1,
                         "branch " + branch.xid() + " of node '" + branch.node() + "' is "
                                 + branch.state().text());
+            } else if (effect instanceof ReplaySkipped skipped) {
+                tell(
+                        EventCode.REPLAY_MESSAGES_SKIPPED,
+                        skipped.messages(),
+                        endpoints.apply(skipped.endpointId()) + ": messages " + skipped.firstMsgId() + " to "
+                                + skipped.lastMsgId() + " are damaged");
             } else if (effect instanceof ReplayEnded ended) {
                 replayEnded(ended, endpoints.apply(ended.endpointId()));
             }

@@ -173,7 +173,8 @@ class LogReaderTest {
         Page page = reader.after(0, ALL);
 
         assertThat(page.slots()).extracting(MessageSlot::msgId).containsExactly(1L, 2L, 7L);
-        assertThat(page.lostMsgs()).isEqualTo(3);
+        assertThat(page.lost().stream().mapToLong(entry -> entry.messages()).sum())
+                .isEqualTo(3);
         assertThat(walkUp(0, ALL)).containsExactly(1L, 2L, 7L);
         assertThat(walkDown(ALL)).containsExactly(7L, 2L, 1L);
         assertThat(reader.isLogged(3)).isFalse();

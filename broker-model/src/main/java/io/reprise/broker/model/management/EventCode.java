@@ -15,7 +15,8 @@ public enum EventCode {
     REPLAY_FAILED("A replay failed or was cancelled, and the unacknowledged backlog was restored."),
     ACTIVATION_PAUSED("An activation paused, after failures or by an administrator."),
     ACTIVATION_RESUMED("A paused activation resumed."),
-    BRANCH_RESOLVED("An administrator committed or rolled back an XA branch that was in doubt.");
+    BRANCH_RESOLVED("An administrator committed or rolled back an XA branch that was in doubt."),
+    REPLAY_MESSAGES_SKIPPED("A replay skipped the messages of a damaged log entry.");
 
     private final String text;
 

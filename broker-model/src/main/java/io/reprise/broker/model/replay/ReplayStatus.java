@@ -21,6 +21,7 @@ package io.reprise.broker.model.replay;
  * @param estimatedEndMillis when its range will be done if it goes on as so far; 0 if that is not known
  * @param heldBackMsgs live messages that wait for it
  * @param setAsideMsgs messages that come back if it fails
+ * @param skippedMsgs logged messages that the last replay could not read, whatever their topic
  */
 public record ReplayStatus(
         ReplayState state,
@@ -40,4 +41,48 @@ public record ReplayStatus(
         long remainingLogMsgs,
         long estimatedEndMillis,
         long heldBackMsgs,
-        long setAsideMsgs) {}
+        long setAsideMsgs,
+        long skippedMsgs) {
+
+    /** The status of a replay that skipped nothing. */
+    public ReplayStatus(
+            ReplayState state,
+            long startCount,
+            long successCount,
+            long failureCount,
+            long refusedCount,
+            long replayedTxMsgs,
+            long replayedAckedMsgs,
+            long lastStartTimeMillis,
+            long lastCompleteTimeMillis,
+            long lastFailureTimeMillis,
+            ReplayFailure lastFailure,
+            long lastTxTimeMillis,
+            long cursorMsgId,
+            long rangeEndMsgId,
+            long remainingLogMsgs,
+            long estimatedEndMillis,
+            long heldBackMsgs,
+            long setAsideMsgs) {
+        this(
+                state,
+                startCount,
+                successCount,
+                failureCount,
+                refusedCount,
+                replayedTxMsgs,
+                replayedAckedMsgs,
+                lastStartTimeMillis,
+                lastCompleteTimeMillis,
+                lastFailureTimeMillis,
+                lastFailure,
+                lastTxTimeMillis,
+                cursorMsgId,
+                rangeEndMsgId,
+                remainingLogMsgs,
+                estimatedEndMillis,
+                heldBackMsgs,
+                setAsideMsgs,
+                0);
+    }
+}

@@ -119,7 +119,8 @@ class MonitorAndActionTest {
                 'replayRefusedCount':34,'replayedTxMsgCount':35,'replayedAckedMsgCount':36,'lastReplayStartTime':37,
                 'lastReplayCompleteTime':38,'lastReplayFailureTime':39,'lastReplayFailureReason':'REPLAY_CANCELLED',
                 'lastReplayedMsgTxTime':40,'replayCursorMsgId':41,'replayRangeEndMsgId':42,'replayRemainingMsgCount':43,
-                'replayEstimatedEndTime':44,'replayHeldBackMsgCount':45,'replaySetAsideMsgCount':46}"""));
+                'replayEstimatedEndTime':44,'replayHeldBackMsgCount':45,'replaySetAsideMsgCount':46,\
+                'replaySkippedMsgCount':0}"""));
     }
 
     @Test

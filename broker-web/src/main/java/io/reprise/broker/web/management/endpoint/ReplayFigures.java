@@ -24,6 +24,7 @@ import io.reprise.broker.model.replay.ReplayStatus;
  * @param replayEstimatedEndTime estimated end of the scan; 0 if unknown
  * @param replayHeldBackMsgCount live messages waiting behind the replay
  * @param replaySetAsideMsgCount messages that are restored if the replay fails
+ * @param replaySkippedMsgCount damaged messages that the last replay skipped, whatever their topic
  */
 public record ReplayFigures(
         String replayState,
@@ -43,7 +44,8 @@ public record ReplayFigures(
         long replayRemainingMsgCount,
         long replayEstimatedEndTime,
         long replayHeldBackMsgCount,
-        long replaySetAsideMsgCount) {
+        long replaySetAsideMsgCount,
+        long replaySkippedMsgCount) {
     private static final long MILLIS = 1_000;
 
     static ReplayFigures of(ReplayStatus status) {
@@ -65,6 +67,7 @@ public record ReplayFigures(
                 status.remainingLogMsgs(),
                 status.estimatedEndMillis() / MILLIS,
                 status.heldBackMsgs(),
-                status.setAsideMsgs());
+                status.setAsideMsgs(),
+                status.skippedMsgs());
     }
 }
