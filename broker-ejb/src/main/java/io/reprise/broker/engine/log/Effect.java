@@ -76,6 +76,9 @@ public sealed interface Effect {
     /** A record of a client session was set or removed. */
     record SessionChanged(SessionChange change) implements Effect {}
 
+    /** A log repair corrected the byte count of a backlog by this signed amount. */
+    record Recounted(long endpointId, int generation, long addedBytes) implements Effect {}
+
     /** An endpoint exists from here on. */
     record EndpointCreated(long endpointId) implements Effect {}
 

@@ -15,6 +15,7 @@ import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
 import io.reprise.broker.engine.log.Effect.Quiesced;
+import io.reprise.broker.engine.log.Effect.Recounted;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
@@ -62,6 +63,7 @@ public final class EntryCodec {
     private static final int REPLAY_JOINED = 20;
     private static final int BRANCH_RESOLVED = 21;
     private static final int BRANCH_FORGOTTEN = 22;
+    private static final int RECOUNTED = 23;
     private static final int REPLAY_SKIPPED = 24;
 
     private EntryCodec() {}
@@ -182,6 +184,9 @@ public final class EntryCodec {
             out.writeByte(BRANCH_RESOLVED).writeBytes(HeuristicCodec.encode(resolved.outcome()));
         } else if (effect instanceof BranchForgotten forgotten) {
             writeBranch(out.writeByte(BRANCH_FORGOTTEN), forgotten.branch());
+        } else if (effect instanceof Recounted recounted) {
+            out.writeByte(RECOUNTED).writeVarLong(recounted.endpointId()).writeVarInt(recounted.generation());
+            out.writeSigned(recounted.addedBytes());
         } else if (effect instanceof EndpointCreated created) {
             out.writeByte(ENDPOINT_CREATED).writeVarLong(created.endpointId());
         } else if (effect instanceof Effect.SessionChanged changed) {
@@ -226,6 +231,7 @@ public final class EntryCodec {
             case BRANCH_DECIDED -> new BranchDecided(readBranch(in), readBoolean(in));
             case BRANCH_RESOLVED -> new BranchResolved(HeuristicCodec.decode(in.readBytes()));
             case BRANCH_FORGOTTEN -> new BranchForgotten(readBranch(in));
+            case RECOUNTED -> new Recounted(in.readVarLong(), in.readVarInt(), in.readSigned());
             case ENDPOINT_CREATED -> new EndpointCreated(in.readVarLong());
             case SESSION_CHANGED -> new Effect.SessionChanged(readSessionChange(in));
             case ENDPOINT_DELETED -> new EndpointDeleted(in.readVarLong());

@@ -56,12 +56,15 @@ final class MessageListing {
         return views;
     }
 
-private boolean isPresent(long msgId) { return core.atBoundary(state -> MessagePages.after(state, endpoint.id(), msgId - 1, 1)).contains(msgId); }
+    private boolean isPresent(long msgId) {
+        return core.atBoundary(state -> MessagePages.after(state, endpoint.id(), msgId - 1, 1))
+                .contains(msgId);
+    }
 
     Optional<Message> content(long msgId) {
         return Optional.ofNullable(isPresent(msgId) ? core.reader().read(msgId) : null)
                 .map(stored -> MessageCodec.decode(stored.content()));
-}
+    }
 
     /** Describes a message whose entry cannot be read. Empty if the message has just left the endpoint. */
     private Optional<MessageView> damaged(long msgId) {
@@ -81,7 +84,6 @@ private boolean isPresent(long msgId) { return core.atBoundary(state -> MessageP
                 0,
                 "damaged",
                 Optional.empty()));
-
     }
 
     private MessageView view(MessageSlot slot) {

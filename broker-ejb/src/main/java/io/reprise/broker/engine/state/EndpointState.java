@@ -457,6 +457,9 @@ public final class EndpointState {
         if (commitNo <= totalAsOf) {
             return;
         }
+        if (replay.state().isRunning()) { // a log repair discarded its end
+            endReplay(new ReplayEnded(id, replay.generation(), ReplayFailure.FAILED, start.timeMillis()), commitNo);
+        }
         totals.addMessages(-messages());
         totals.addBytes(-bytes.live());
         backlogs.roles().start(start.generation(), start.heldBack(), start.heldFromMsgId(), start.emptied());
@@ -513,6 +516,9 @@ public final class EndpointState {
         }
         List<Backlog> gone = new ArrayList<>(2);
         if (end.failure() == ReplayFailure.NONE) {
+            if (replay.state().holdsBack()) { // a log repair discarded the join
+                joinReplay(commitNo);
+            }
             backlogs.roles().complete().forEach(number -> gone.add(backlogs.drop(number)));
             totals.addBytes(bytes.complete());
         } else {

@@ -21,6 +21,7 @@ import io.reprise.broker.model.store.PreparedBranch;
 import io.reprise.broker.model.store.PublisherSequence;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Rebuilds a VPN's state: its checkpoint's rows, then the heads of the log's tail [LOG.md L9, L11, L15]. One thread. */
@@ -29,10 +30,12 @@ public final class Recovery {
     private static final int HEADS_A_READ = 128;
 
     private final VpnStore store;
+    private final @Nullable Function<LogEntry, EntryHead> substitute;
     private final VpnState state = new VpnState();
     private final List<BranchState> branches = new ArrayList<>();
 
-    private Recovery(VpnStore store) {
+    private Recovery(VpnStore store, @Nullable Function<LogEntry, EntryHead> substitute) {
+        this.substitute = substitute;
         this.store = store;
     }
 
@@ -48,11 +51,17 @@ public final class Recovery {
     /**
      * Recovers.
      *
-     * @throws BrokerException {@code CORRUPT_ENTRY_HEAD} if the tail has a gap or a damaged head, {@code CORRUPT_CHECKPOINT} if a
+     * @throws BrokerException {@code LOG_INCOMPLETE} if the tail has a gap, {@code CORRUPT_ENTRY_HEAD} if it has a damaged
+     *     head, {@code CORRUPT_CHECKPOINT} if a
      *     row is damaged or the log ends before the checkpoint: named, and nothing is served
      */
     public static Recovered recover(VpnStore store) {
-        return new Recovery(store).run();
+        return new Recovery(store, null).run();
+    }
+
+    /** Recovers with a substitute for each head that fails its checksum. Writes nothing. */
+    public static VpnState recoverWith(VpnStore store, Function<LogEntry, EntryHead> substitute) {
+        return new Recovery(store, substitute).run().state();
     }
 
     private Recovered run() {
@@ -108,6 +117,9 @@ public final class Recovery {
     }
 
     private EntryHead head(LogEntry entry) {
+        if (substitute != null && !EntryCodec.isIntact(entry.head())) {
+            return substitute.apply(entry);
+        }
         try {
             return EntryCodec.decode(entry.head());
         } catch (MalformedWireException e) {
@@ -119,7 +131,7 @@ public final class Recovery {
 
     private BrokerException missing(long expected, long found) {
         return new BrokerException(
-                ErrorCode.CORRUPT_ENTRY_HEAD,
+                ErrorCode.LOG_INCOMPLETE,
                 "log entry " + expected + " of VPN '" + store.vpn() + "' is missing before entry " + found);
     }
 

@@ -10,6 +10,7 @@ import io.reprise.broker.engine.log.Effect.BranchResolved;
 import io.reprise.broker.engine.log.Effect.EndpointCreated;
 import io.reprise.broker.engine.log.Effect.EndpointDeleted;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
+import io.reprise.broker.engine.log.Effect.Recounted;
 import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.Effect.Trimmed;
 import io.reprise.broker.engine.log.EntryHead;
@@ -132,6 +133,11 @@ public final class VpnState {
         } else if (effect instanceof BranchForgotten forgotten) {
             heuristics.remove(forgotten.branch());
             dirty.mark(new BranchKey(forgotten.branch()), commitNo);
+        } else if (effect instanceof Recounted recounted) {
+            EndpointState endpoint = endpoints.get(recounted.endpointId());
+            if (endpoint != null) {
+                endpoint.addBytes(recounted.generation(), recounted.addedBytes(), commitNo);
+            }
         } else if (effect instanceof EndpointCreated created) {
             createEndpoint(created.endpointId(), commitNo);
         } else if (effect instanceof EndpointDeleted deleted) {
@@ -226,6 +232,7 @@ public final class VpnState {
     }
 
     private void deleteEndpoint(long endpointId, long commitNo) {
+        nextEndpointId = Math.max(nextEndpointId, endpointId + 1); // a log repair may have discarded its creation
         EndpointState gone = endpoints.remove(endpointId);
         if (gone != null) {
             totals.leave(gone);

@@ -44,7 +44,7 @@ public interface VpnCatalog extends AutoCloseable {
      * Takes a VPN over. The former owner, should it still live, can write nothing from then on.
      *
      * @param node who this is, for people
-     * @throws BrokerException if there is no such VPN, a live owner holds it (named), the log has gaps, or the database fails
+     * @throws BrokerException if there is no such VPN, a live owner holds it (named), or the database fails
      */
     VpnStore openVpn(String vpn, String node);
 

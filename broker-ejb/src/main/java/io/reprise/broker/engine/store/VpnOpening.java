@@ -10,9 +10,8 @@ import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.hibernate.SessionFactory;
 import org.hibernate.StatelessSession;
-import org.jspecify.annotations.Nullable;
 
-/** The way from a database to a VPN's store: the row, the liveness lock, the takeover, the look for gaps. The opening thread. */
+/** The way from a database to a VPN's store: the row, the liveness lock, the takeover. The opening thread. */
 final class VpnOpening {
     private static final System.Logger LOG = System.getLogger(VpnOpening.class.getName());
 
@@ -45,7 +44,6 @@ final class VpnOpening {
                 throw liveOwner(vpn);
             }
             SlotMark opening = takeOver(vpn, node);
-            demandNoGaps(vpn, opening.commitNo());
             link.open();
             return new JpaVpnStore(vpn, opening, openings(vpn), sessions, link, lock);
         } catch (Exception failure) {
@@ -89,38 +87,6 @@ final class VpnOpening {
                     opening.commitNo());
         }
         return SlotMark.of(opening);
-    }
-
-    /** What a recovery will fold must be there without a gap [LOG.md L9]. */
-    private void demandNoGaps(String vpn, long tailCommitNo) {
-        long[] found = sessions.call(session -> new long[] {tailFrom(session, vpn), count(session, vpn, tailCommitNo)});
-        long expected = tailCommitNo - found[0] + 1;
-        if (found[1] != expected) {
-            throw new BrokerException(
-                    ErrorCode.LOG_INCOMPLETE,
-                    "The log of VPN '" + vpn + "' has " + found[1] + " entries from " + found[0] + " to " + tailCommitNo
-                            + ", allowed: " + expected);
-        }
-    }
-
-    private static long tailFrom(StatelessSession session, String vpn) {
-        Long tailFrom = number(session, "SELECT tail_from FROM checkpoint WHERE vpn = :vpn", vpn);
-        return tailFrom == null ? 1 : tailFrom;
-    }
-
-    private static long count(StatelessSession session, String vpn, long tailCommitNo) {
-        Long count = number(
-                session,
-                "SELECT COUNT(*) FROM log_entry WHERE vpn = :vpn AND commit_no <= " + tailCommitNo + " AND commit_no >="
-                        + " COALESCE((SELECT tail_from FROM checkpoint WHERE vpn = :vpn), 1)",
-                vpn);
-        return count == null ? 0 : count;
-    }
-
-    private static @Nullable Long number(StatelessSession session, String query, String vpn) {
-        return session.createNativeQuery(query, Long.class)
-                .setParameter("vpn", vpn)
-                .getSingleResultOrNull();
     }
 
     private Set<Long> openings(String vpn) {

@@ -132,7 +132,7 @@ final class BootDefinitions implements Runnable {
                 .toList();
         for (VpnDefinition vpn : rest) {
             VpnLife life = lives.apply(vpn.name());
-            if (life != null && !life.isReady() && !life.isServedElsewhere()) {
+            if (life != null && !life.isReady() && !life.isServedElsewhere() && life.damaged() == null) {
                 tell(false, "waits for VPN '" + vpn.name() + "'");
                 return;
             }

@@ -9,6 +9,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.metrics.ReplayLogFigures;
+import io.reprise.broker.engine.repair.DamagedVpn;
 import io.reprise.broker.engine.replay.CallerReplays;
 import io.reprise.broker.engine.routing.EngineEndpoints;
 import io.reprise.broker.engine.routing.EngineTransactions;
@@ -21,6 +22,7 @@ import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.management.ClientView;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.FlowView;
+import io.reprise.broker.model.management.LogDamage;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.ReplayLogView;
@@ -85,6 +87,16 @@ final class EngineAdministration extends EngineEndpoints implements VpnAdministr
     @Override
     public Transactions transactions() {
         return new EngineTransactions(scope);
+    }
+
+    @Override
+    public LogDamage repairLog(boolean dryRun) {
+        DamagedVpn damaged = life.damaged();
+        if (damaged != null) {
+            return damaged.repair(dryRun);
+        }
+        life.tenure(); // throws if the VPN is down for another reason
+        return LogDamage.NONE;
     }
 
     @Override

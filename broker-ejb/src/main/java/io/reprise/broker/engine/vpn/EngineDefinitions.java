@@ -5,6 +5,7 @@ import io.reprise.broker.engine.change.VpnExport;
 import io.reprise.broker.engine.change.VpnImport;
 import io.reprise.broker.engine.change.VpnImportPlan;
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.repair.DamagedVpn;
 import io.reprise.broker.model.definition.BrokerDefinitions;
 import io.reprise.broker.model.definition.DefinitionNames;
 import io.reprise.broker.model.definition.DefinitionProblem;
@@ -68,12 +69,17 @@ final class EngineDefinitions implements BrokerDefinitions {
 
     @Override
     public Definitions export(List<String> vpnNames) {
-        List<VpnDefinition> exported = new ArrayList<>();
-        vpnNames.stream().sorted().forEach(name -> {
-            VpnCore core = core(name);
-            exported.add(core.atBoundary(state -> VpnExport.of(name, core.directory())));
-        });
-        return new Definitions(List.copyOf(exported));
+        return new Definitions(vpnNames.stream().sorted().map(this::exportVpn).toList());
+    }
+
+    private VpnDefinition exportVpn(String name) {
+        VpnLife life = vpns.find(name);
+        DamagedVpn damaged = life == null ? null : life.damaged();
+        if (damaged != null) {
+            return VpnExport.of(name, damaged.configuration());
+        }
+        VpnCore core = core(name);
+        return core.atBoundary(state -> VpnExport.of(name, core.directory()));
     }
 
     @Override

@@ -142,18 +142,9 @@ final class Tenure implements VpnEpoch {
         }
     }
 
-    /** Recovers the VPN from its store. The store is closed if that fails. */
+    /** Recovers the VPN from its store. */
     static Tenure recover(VpnStore store, EngineParts parts, CommitCounters counters, CommitListener listener) {
-        boolean done = false;
-        try {
-            Tenure tenure = new Tenure(store, Recovery.recover(store), parts, counters, listener);
-            done = true;
-            return tenure;
-        } finally {
-            if (!done) {
-                store.close();
-            }
-        }
+        return new Tenure(store, Recovery.recover(store), parts, counters, listener);
     }
 
     /**

@@ -10,6 +10,7 @@ import io.reprise.broker.engine.endpoint.EndpointEntities;
 import io.reprise.broker.engine.endpoint.VpnConfig;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.EndpointDeleted;
+import io.reprise.broker.engine.repair.DamagedVpn;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -41,6 +42,11 @@ final class VpnDeletion {
     static void run(VpnLife life, long expectedVersion) {
         if (life.vpn().equals(Broker.DEFAULT_VPN)) {
             throw new BrokerException(ErrorCode.NOT_ALLOWED, "VPN '" + life.vpn() + "' can't be deleted");
+        }
+        DamagedVpn damaged = life.damaged();
+        if (damaged != null) {
+            damaged.delete(expectedVersion);
+            return;
         }
         VpnCore core = life.tenure().core();
         VpnDeletion deletion = new VpnDeletion(life, core);

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.CommitListener;
 import io.reprise.broker.engine.commit.CoreEnd;
 import io.reprise.broker.engine.feature.LocalVpn;
+import io.reprise.broker.engine.repair.DamagedVpn;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -14,6 +15,7 @@ import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.vpn.HealthCheck;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +49,7 @@ final class VpnLife implements LocalVpn {
     private @Nullable Tenure tenure;
     private volatile boolean gone;
     private volatile boolean initialized;
+    private volatile @Nullable DamagedVpn damaged;
     /** Whether another owned it when it was last tried to open. */
     private volatile boolean standsBy;
 
@@ -188,7 +191,7 @@ final class VpnLife implements LocalVpn {
     /** Opens the VPN on this thread, once; what fails is thrown. */
     void openNow() {
         VpnStore store = opener.get();
-        Tenure opened = Tenure.recover(store, parts, counters, listener);
+        Tenure opened = recover(store);
         if (!begin(opened)) {
             store.close();
             return;
@@ -227,6 +230,37 @@ final class VpnLife implements LocalVpn {
         } catch (BrokerException e) {
             LOG.log(System.Logger.Level.WARNING, "what each VPN has can't all be made in VPN '" + vpn + "'", e);
         }
+    }
+
+    /** If recovery fails, the store is closed, unless the data is damaged. */
+    private Tenure recover(VpnStore store) {
+        boolean inUse = false;
+        try {
+            Tenure recovered = Tenure.recover(store, parts, counters, listener);
+            inUse = true;
+            return recovered;
+        } catch (BrokerException e) {
+            inUse = DamagedVpn.isDamage(e) && keepDamaged(store);
+            throw e;
+        } finally {
+            if (!inUse) {
+                store.close();
+            }
+        }
+    }
+
+    private synchronized boolean keepDamaged(VpnStore store) {
+        if (status == VpnStatus.STOPPED) {
+            return false;
+        }
+        damaged = new DamagedVpn(store, parts.clock());
+        return true;
+    }
+
+    /** Returns null unless this broker owns the VPN and cannot recover it. */
+    @Nullable
+    DamagedVpn damaged() {
+        return damaged;
     }
 
     private synchronized boolean begin(Tenure opened) {
@@ -272,6 +306,12 @@ final class VpnLife implements LocalVpn {
         if (gone || status() == VpnStatus.STOPPED) {
             return;
         }
+        DamagedVpn held = damaged;
+        if (held != null && held.renew()) {
+            openSoon(RETRY_MILLIS);
+            return;
+        }
+        damaged = null;
         boolean looks = standsBy;
         if (looks && !parts.standbyLook().tryAcquire()) {
             openSoon(RETRY_MILLIS);
@@ -393,6 +433,7 @@ final class VpnLife implements LocalVpn {
             current = tenure;
             latch = ended;
         }
+        Optional.ofNullable(damaged).ifPresent(DamagedVpn::release);
         if (current == null) {
             return;
         }

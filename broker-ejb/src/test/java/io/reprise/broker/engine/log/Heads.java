@@ -14,6 +14,7 @@ import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
 import io.reprise.broker.engine.log.Effect.Quiesced;
+import io.reprise.broker.engine.log.Effect.Recounted;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.Effect.ReplaySkipped;
@@ -188,6 +189,7 @@ final class Heads {
                                 new TransactionView(xid, TransactionState.IN_DOUBT, "node", 1_000, 2, 3)
                                         .resolved(committed))),
                 branches().map(BranchForgotten::new),
+                Arbitraries.longs().map(bytes -> new Recounted(1, 2, bytes)),
                 Arbitraries.longs().between(1, 1L << 40).map(id -> new ReplaySkipped(1, 2, id, id + 4, 3)),
                 Combinators.combine(branches(), Arbitraries.of(true, false)).as(BranchDecided::new),
                 numbers().map(EndpointCreated::new),

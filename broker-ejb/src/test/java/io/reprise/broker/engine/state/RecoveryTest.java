@@ -126,7 +126,7 @@ class RecoveryTest {
 
         assertThatThrownBy(fold::crash)
                 .isInstanceOfSatisfying(
-                        BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.CORRUPT_ENTRY_HEAD))
+                        BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.LOG_INCOMPLETE))
                 .hasMessageContaining("entry " + gone);
     }
 

@@ -3,6 +3,8 @@ package io.reprise.broker.engine.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.log.EntryCodec;
+import io.reprise.broker.engine.state.Recovery;
 import io.reprise.broker.engine.store.AppendResult.Kind;
 import io.reprise.broker.engine.store.FaultyProxy.Fault;
 import io.reprise.broker.model.error.BrokerException;
@@ -64,12 +66,12 @@ class L9SameDatabaseTest {
         long last = writeSomeAndClose();
         TestDatabase.execute("DELETE FROM log_entry WHERE vpn = '" + vpn + "' AND commit_no = " + (last - 1));
 
-        assertThatThrownBy(() -> database.openVpn(vpn, "node"))
+        assertThatThrownBy(this::recover)
                 .isInstanceOfSatisfying(
                         BrokerException.class,
                         failure -> assertThat(failure.code()).isEqualTo(ErrorCode.LOG_INCOMPLETE))
                 .hasMessageContaining(vpn)
-                .hasMessageContaining("has 6 entries from 1 to 7, allowed: 7");
+                .hasMessageContaining("entry " + (last - 1));
     }
 
     @Test
@@ -92,7 +94,14 @@ class L9SameDatabaseTest {
             store.writeCheckpoint(Rows.batch(Rows.checkpoint(vpn, last + 100)));
         }
 
-        assertThatThrownBy(() -> database.openVpn(vpn, "node")).hasMessageContaining("entries from " + (last + 100));
+        assertThatThrownBy(this::recover).hasMessageContaining("the log ends at");
+    }
+
+    private void recover() {
+        try (VpnStore store = database.openVpn(vpn, "node")) {
+            // The heads that these tests write are arbitrary bytes.
+            Recovery.recoverWith(store, entry -> EntryCodec.decode(EntryCodec.emptyHead()));
+        }
     }
 
     private long writeSomeAndClose() {

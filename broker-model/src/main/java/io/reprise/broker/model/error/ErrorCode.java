@@ -346,7 +346,8 @@ public enum ErrorCode {
             SempStatus.NOT_ALLOWED,
             500,
             Retry.NO,
-            "A log entry needed for recovery is corrupt or missing. The VPN stops until the database is restored."),
+            "A log entry needed for recovery is corrupt. The VPN stops until an administrator accepts the loss"
+                    + " with `repairLog`, or restores the database."),
     CORRUPT_CHECKPOINT(
             "corrupt-checkpoint",
             STORE,

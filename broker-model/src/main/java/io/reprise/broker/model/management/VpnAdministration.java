@@ -61,6 +61,16 @@ public interface VpnAdministration extends VpnEndpoints, ReplayLogAdministration
     }
 
     /**
+     * Discards the damaged log entries that keep the VPN from starting. It then starts in the background.
+     *
+     * @param dryRun whether only to report the loss
+     * @return what is lost; {@link LogDamage#NONE} if the VPN is running
+     */
+    default LogDamage repairLog(boolean dryRun) {
+        throw new UnsupportedOperationException("repairLog");
+    }
+
+    /**
      * The flows bound to an endpoint, in the order in which they were; at once, also while the database is away.
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}, or as a change of a VPN that is not served here

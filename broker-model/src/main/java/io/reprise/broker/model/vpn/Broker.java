@@ -63,7 +63,8 @@ public interface Broker {
 
     /**
      * Deletes a VPN on which nothing is left: no endpoint but its own dead message queue, no message, no prepared branch. Who is
-     * connected to it loses it; a later one of the same name knows nothing of it.
+     * connected to it loses it; a later one of the same name knows nothing of it. A VPN that cannot start because its data is
+     * damaged is deleted with all that it holds.
      *
      * @param expectedVersion the version it must still have, or -1 for any
      * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}, {@code VERSION_CONFLICT}, {@code NOT_ALLOWED} (the

@@ -33,6 +33,7 @@ import io.reprise.broker.web.management.spool.Subscriptions;
 import io.reprise.broker.web.management.vpn.AlarmResource;
 import io.reprise.broker.web.management.vpn.ConfigVpns;
 import io.reprise.broker.web.management.vpn.MonitorVpns;
+import io.reprise.broker.web.management.vpn.RepairResource;
 import io.reprise.broker.web.management.vpn.TransactionResource;
 import io.reprise.broker.web.messaging.DestinationPath;
 import io.reprise.broker.web.messaging.PublishResource;
@@ -82,6 +83,7 @@ public final class RepriseApplication extends Application {
                 new AlarmResource(source),
                 new ClientResource(source),
                 new TransactionResource(source, clock),
+                new RepairResource(source),
                 new FlowResource(source),
                 new RejectionResource(source),
                 new NotBuilt(),

@@ -4,9 +4,11 @@ import static io.reprise.broker.web.openapi.ManagementOperations.EMPTY;
 
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.replay.ReplayRequest;
+import io.swagger.v3.oas.models.media.ArraySchema;
 import io.swagger.v3.oas.models.media.IntegerSchema;
 import io.swagger.v3.oas.models.media.ObjectSchema;
 import io.swagger.v3.oas.models.media.Schema;
+import io.swagger.v3.oas.models.media.StringSchema;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +88,12 @@ final class ActionOperations {
                         .words("action", "commit", "rollback", "forget")
                         .takes("Nothing", EMPTY)
                         .refuses(ErrorCode.NOT_ALLOWED),
+                Description.of(
+                                "RepairResource.repair",
+                                "Discards the damaged log entries that keep a VPN from starting.")
+                        .takes("RepairLog", "{'dryRun':true}")
+                        .tells("LogDamage")
+                        .refuses(ErrorCode.MISSING_PARAMETER),
                 Description.of("Snapshots.delete", "Deletes the snapshot of a subject.")
                         .takes("Nothing", EMPTY)
                         .refuses(ErrorCode.INVALID_TOPIC),
@@ -115,6 +123,7 @@ final class ActionOperations {
                 Fields.of("The messages to act on.")
                         .text("selector", "A Jakarta Messaging selector. If omitted, all messages match.")
                         .schema());
+        putRepair(schemas);
         schemas.put("StartReplay", startReplay());
         schemas.put("StartedReplay", startedReplay());
         schemas.put(
@@ -208,5 +217,37 @@ final class ActionOperations {
                 .flag("topicFilterEnabled", "With dryRun: whether the log has a topic filter.")
                 .text("topicFilterRemark", "With dryRun: what the filter means for the replay.")
                 .schema();
+    }
+
+    private static void putRepair(Map<String, Schema<?>> schemas) {
+        schemas.put(
+                "RepairLog",
+                Fields.of("Options for a log repair. One must be true.")
+                        .flag("dryRun", "Reports the loss without changing anything.")
+                        .flag("acceptLoss", "Confirms that the damaged entries may be discarded.")
+                        .schema());
+        schemas.put(
+                "LogDamage",
+                Fields.of("What a log repair loses.")
+                        .flag("dryRun", "As requested.")
+                        .number("lostMsgCount", "Messages in the damaged entries, including consumed ones.")
+                        .list("entries", "DamagedEntry", "The damaged entries.")
+                        .add(
+                                "removedMsgCounts",
+                                new ObjectSchema().additionalProperties(new IntegerSchema().format("int64")),
+                                "Unreadable messages by endpoint, as far as the checkpoint knows them.")
+                        .add(
+                                "failedReplays",
+                                new ArraySchema().items(new StringSchema()),
+                                "Endpoints whose replay fails.")
+                        .schema());
+        schemas.put(
+                "DamagedEntry",
+                Fields.of("A damaged log entry.")
+                        .number("commitNo", "Its number.")
+                        .number("firstMsgId", "Its first message; 0 if it has none.")
+                        .number("lastMsgId", "Its last message; 0 if it has none.")
+                        .number("time", "When it was written, in Unix seconds.")
+                        .schema());
     }
 }

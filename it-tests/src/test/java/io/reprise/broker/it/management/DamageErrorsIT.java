@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 class DamageErrorsIT {
     private static final String CONFIG = "SEMP/v2/config/msgVpns/default/";
     private static final String MONITOR = "SEMP/v2/monitor/msgVpns/default/";
+    private static final String REPAIR = "SEMP/v2/action/msgVpns/default/repairLog";
     private static final String REST = "rest/v1/default/QUEUE/";
 
     /** The entry that has a message. */
@@ -68,14 +69,15 @@ class DamageErrorsIT {
     }
 
     @Test
-    void aDamagedHeadKeepsItsVpnDownAndHealthNamesTheEntry() throws SQLException {
+    void aDamagedHeadKeepsItsVpnDownUntilTheLossIsAccepted() throws SQLException {
         ok(api().json("PUT", CONFIG + "queues/heads", "{'ingressEnabled':true,'egressEnabled':true}"));
+        ok(send("heads", "lost"));
         ok(send("heads", "kept"));
-        JsonObject kept = messages(MONITOR + "queues/heads/msgs")
+        JsonObject lost = messages(MONITOR + "queues/heads/msgs")
                 .getValuesAs(JsonObject.class)
                 .get(0);
         own.server().kill();
-        byte[] before = damage("head", kept.getInt("msgId"));
+        damage("head", lost.getInt("msgId"));
         own.server().startEvenWithErrors();
 
         await("health to name it")
@@ -88,11 +90,19 @@ class DamageErrorsIT {
         assertThat(refused.status()).isEqualTo(503);
         assertThat(refused.json().getString("code")).isIn(ErrorCode.VPN_STARTING.slug(), ErrorCode.VPN_DOWN.slug());
         assertThat(refused.text()).contains("is damaged: entry head");
-        own.server().stop();
-        write("head", kept.getInt("msgId"), before);
+        ok(api().get("SEMP/v2/monitor/msgVpns"));
+        assertThat(api().get("SEMP/v2/config/definitions").text()).contains("\"heads\"");
+        assertThat(api().json("PUT", REPAIR, "{}").text()).contains("acceptLoss");
+        JsonObject preview = api().json("PUT", REPAIR, "{'dryRun':true}").data();
+        assertThat(preview.getInt("lostMsgCount")).isEqualTo(1);
+        assertThat(preview.getJsonArray("entries").getJsonObject(0).getInt("firstMsgId"))
+                .isEqualTo(lost.getInt("msgId"));
+        assertThat(api().json("PUT", REPAIR, "{'acceptLoss':true}").data().getInt("lostMsgCount"))
+                .isEqualTo(1);
+        own.server().kill();
         own.server().start();
         own.awaitReady();
-        assertThat(receiveAll("heads")).contains("\"kept\"").doesNotContain("refused");
+        assertThat(receiveAll("heads")).contains("\"kept\"").doesNotContain("refused", "\"lost\"");
     }
 
     private static Api api() {
@@ -125,13 +135,11 @@ class DamageErrorsIT {
         return got.toString();
     }
 
-    /** Changes the last byte of a column of the entry that has a message; what it was. */
-    private static byte[] damage(String column, long msgId) throws SQLException {
-        byte[] before = read(column, msgId);
-        byte[] damaged = before.clone();
+    /** Changes the last byte of a column of the entry that has a message. */
+    private static void damage(String column, long msgId) throws SQLException {
+        byte[] damaged = read(column, msgId);
         damaged[damaged.length - 1] ^= 1;
         write(column, msgId, damaged);
-        return before;
     }
 
     private static byte[] read(String column, long msgId) throws SQLException {

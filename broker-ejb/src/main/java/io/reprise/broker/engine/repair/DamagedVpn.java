@@ -1,0 +1,144 @@
+package io.reprise.broker.engine.repair;
+
+import io.reprise.broker.engine.change.VpnSteps;
+import io.reprise.broker.engine.endpoint.EndpointDirectory;
+import io.reprise.broker.engine.endpoint.EndpointEntities;
+import io.reprise.broker.engine.endpoint.VpnConfig;
+import io.reprise.broker.engine.match.RoutingTable;
+import io.reprise.broker.engine.state.Recovery;
+import io.reprise.broker.engine.store.FencedException;
+import io.reprise.broker.engine.store.StoreUnavailableException;
+import io.reprise.broker.engine.store.VpnStore;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.LogDamage;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+/**
+ * A VPN that this broker owns but cannot recover. Keeping the ownership avoids a takeover entry for every retry, and lets an
+ * administrator export, repair or delete the VPN. Thread-safe.
+ */
+public final class DamagedVpn {
+    private static final System.Logger LOG = System.getLogger(DamagedVpn.class.getName());
+    private static final Set<ErrorCode> DAMAGE =
+            Set.of(ErrorCode.CORRUPT_ENTRY_HEAD, ErrorCode.CORRUPT_CHECKPOINT, ErrorCode.LOG_INCOMPLETE);
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(30);
+
+    private final VpnStore store;
+    private final InstantSource clock;
+    private final ReentrantLock changing = new ReentrantLock();
+    private final AtomicBoolean released = new AtomicBoolean();
+    private volatile Instant nextCheck;
+
+    public DamagedVpn(VpnStore store, InstantSource clock) {
+        this.store = store;
+        this.clock = clock;
+        this.nextCheck = clock.instant().plus(RECHECK_INTERVAL);
+    }
+
+    /** Returns whether a failed recovery would fail again on the same data. */
+    public static boolean isDamage(BrokerException failure) {
+        return DAMAGE.contains(failure.code());
+    }
+
+    /** Renews the ownership. Returns false, having released it, if the VPN is to be opened again. */
+    public boolean renew() {
+        try {
+            if (!released.get() && store.verifyOwnership() && !wasRestored()) {
+                return true;
+            }
+        } catch (RuntimeException e) {
+            LOG.log(System.Logger.Level.WARNING, "Cannot check damaged VPN '" + store.vpn() + "': " + e.getMessage());
+        }
+        release();
+        return false;
+    }
+
+    private boolean wasRestored() {
+        if (changing.isLocked() || clock.instant().isBefore(nextCheck)) {
+            return false;
+        }
+        nextCheck = clock.instant().plus(RECHECK_INTERVAL);
+        try {
+            Recovery.recover(store);
+            return true;
+        } catch (BrokerException e) {
+            return !isDamage(e);
+        }
+    }
+
+    /** Gives up the ownership. */
+    public void release() {
+        if (released.compareAndSet(false, true)) {
+            store.close();
+        }
+    }
+
+    /** Reads the configuration, which is stored outside the log. */
+    public EndpointDirectory configuration() {
+        EndpointDirectory directory = new EndpointDirectory();
+        EndpointEntities.load(translating(store::loadConfiguration), directory, new RoutingTable());
+        return directory;
+    }
+
+    /** Reports what a repair loses and, unless this is a dry run, repairs the log and releases the VPN. */
+    public LogDamage repair(boolean dryRun) {
+        return exclusively(() -> {
+            LogRepair repair = new LogRepair(store, configuration());
+            if (!dryRun) {
+                writeAndRelease(repair::apply);
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "Repaired the log of VPN '" + store.vpn() + "': " + repair.damage());
+            }
+            return repair.damage();
+        });
+    }
+
+    /** Deletes the VPN's row, whatever the VPN still holds. The caller clears the other rows. */
+    public void delete(long expectedVersion) {
+        exclusively(() -> {
+            VpnConfig vpn = configuration().vpn();
+            VpnSteps.requireVersion(vpn, expectedVersion);
+            writeAndRelease(() -> LogRepair.appendAfterOpening(store, List.of(), writes -> writes.delete(vpn.row())));
+            return vpn;
+        });
+    }
+
+    private void writeAndRelease(Runnable write) {
+        try {
+            write.run();
+        } finally {
+            release();
+        }
+    }
+
+    private <T> T exclusively(Supplier<T> work) {
+        changing.lock();
+        try {
+            if (released.get()) {
+                throw new BrokerException(ErrorCode.VPN_STARTING, "VPN '" + store.vpn() + "' is being reopened");
+            }
+            return translating(work);
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    private static <T> T translating(Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (StoreUnavailableException e) {
+            throw new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, String.valueOf(e.getMessage()), e);
+        } catch (FencedException e) {
+            throw new BrokerException(ErrorCode.STEPPED_DOWN, String.valueOf(e.getMessage()), e);
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package io.reprise.broker.model.management;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a repair of a VPN's log loses.
+ *
+ * @param entries the damaged entries that recovery needs
+ * @param removedMsgs how many unreadable messages are removed from each endpoint, as far as the checkpoint knows them
+ * @param failedReplays the endpoints whose running replay fails
+ */
+public record LogDamage(List<Entry> entries, Map<String, Integer> removedMsgs, List<String> failedReplays) {
+    /** The log needs no repair. */
+    public static final LogDamage NONE = new LogDamage(List.of(), Map.of(), List.of());
+
+    /** A damaged entry, written at {@code timeMillis}. Both message ids are 0 if it held no messages. */
+    public record Entry(long commitNo, long firstMsgId, long lastMsgId, long timeMillis) {}
+
+    /** Returns the number of messages that the damaged entries held, including those already consumed. */
+    public long lostMsgs() {
+        return entries.stream()
+                .filter(entry -> entry.firstMsgId() != 0)
+                .mapToLong(entry -> entry.lastMsgId() - entry.firstMsgId() + 1)
+                .sum();
+    }
+}

@@ -1,0 +1,74 @@
+package io.reprise.broker.web.management.vpn;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.LogDamage;
+import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.request.BodyFields;
+import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.SempAnswers;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.io.InputStream;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Repairs the log of a VPN that cannot start. */
+@Path("SEMP/v2")
+@Produces(MediaType.APPLICATION_JSON)
+@Consumes(MediaType.APPLICATION_JSON)
+public final class RepairResource {
+    private static final String DRY_RUN = "dryRun";
+    private static final String ACCEPT_LOSS = "acceptLoss";
+
+    private final BrokerSource source;
+
+    public RepairResource(BrokerSource source) {
+        this.source = source;
+    }
+
+    @PUT
+    @Path("action/msgVpns/{vpn}/repairLog")
+    @RolesAllowed(Roles.ADMIN)
+    public Response repair(@BeanParam VpnCall call, InputStream json) {
+        BodyFields fields = BodyFields.read(call.semp().uri(), json, Set.of(DRY_RUN, ACCEPT_LOSS));
+        boolean dryRun = fields.flag(DRY_RUN).orElse(false);
+        boolean accepted = fields.flag(ACCEPT_LOSS).orElse(false);
+        fields.problems().throwIfAny();
+        if (!dryRun && !accepted) {
+            throw new BrokerException(
+                    ErrorCode.MISSING_PARAMETER,
+                    "Set dryRun to true to see what is lost, or acceptLoss to true to repair");
+        }
+        LogDamage damage = source.broker().administration(call.vpn()).repairLog(dryRun);
+        Map<String, Object> result = new LinkedHashMap<>();
+        result.put(DRY_RUN, dryRun);
+        result.put("lostMsgCount", damage.lostMsgs());
+        result.put(
+                "entries", damage.entries().stream().map(RepairResource::entry).toList());
+        result.put("removedMsgCounts", damage.removedMsgs());
+        result.put("failedReplays", damage.failedReplays());
+        return SempAnswers.done(call.semp(), result);
+    }
+
+    private static Map<String, Object> entry(LogDamage.Entry entry) {
+        return new TreeMap<>(Map.of(
+                "commitNo",
+                entry.commitNo(),
+                "firstMsgId",
+                entry.firstMsgId(),
+                "lastMsgId",
+                entry.lastMsgId(),
+                "time",
+                entry.timeMillis() / 1_000));
+    }
+}
