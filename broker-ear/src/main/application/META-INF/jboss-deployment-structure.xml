@@ -20,6 +20,8 @@
   </sub-deployment>
   <sub-deployment name="broker-web.war">
     <dependencies>
+      <!-- UrlEscaper reads the HTTP listener's options. -->
+      <module name="org.jboss.xnio"/>
       <!-- Asks the application's security domain about users of beans (SecurityDomainCredentials). -->
       <module name="org.wildfly.security.elytron"/>
       <!-- Finds the credential store for webhooks (ElytronSecrets). -->
