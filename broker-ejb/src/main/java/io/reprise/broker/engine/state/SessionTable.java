@@ -50,8 +50,8 @@ public final class SessionTable implements SessionRecords {
     }
 
     @Override
-    public List<String> ids(String afterId, int limit) {
-        return sessions.tailMap(afterId, false).keySet().stream().limit(limit).toList();
+    public List<String> ids() {
+        return List.copyOf(sessions.keySet());
     }
 
     @Override

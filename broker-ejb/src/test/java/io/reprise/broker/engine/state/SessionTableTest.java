@@ -71,7 +71,7 @@ class SessionTableTest {
                     .change(set("a", 1));
 
             assertThat(broker.vpn().commit(unit)).isInstanceOf(CommitOutcome.Rejected.class);
-            assertThat(broker.administration().sessionRecords().ids("", 1)).isEmpty();
+            assertThat(broker.administration().sessionRecords().ids()).isEmpty();
         }
     }
 

@@ -8,8 +8,8 @@ import java.util.Map;
  * served from memory.
  */
 public interface SessionRecords {
-    /** Session ids in ascending order, starting after {@code afterId}, which is empty for the first page. */
-    List<String> ids(String afterId, int limit);
+    /** Session ids in ascending order. */
+    List<String> ids();
 
     /** A copy of a session's records by key; empty if there is no such session. */
     Map<String, byte[]> of(String sessionId);

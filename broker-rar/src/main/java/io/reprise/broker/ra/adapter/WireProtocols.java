@@ -2,6 +2,7 @@ package io.reprise.broker.ra.adapter;
 
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.wire.Protocol;
+import io.reprise.broker.ra.mqtt.MqttProtocol;
 import io.reprise.broker.ra.wire.WireContext;
 import io.reprise.broker.ra.wire.WireHost;
 import io.reprise.broker.ra.wire.WireProtocol;
@@ -18,6 +19,7 @@ public final class WireProtocols {
     /** Opens the listeners that the settings enable. */
     public static WireServer start(Broker broker, WireSettings settings, WireHost host) {
         Map<Protocol, Function<WireContext, WireProtocol>> protocols = new EnumMap<>(Protocol.class);
+        protocols.put(Protocol.MQTT, MqttProtocol::new);
         return WireServer.start(broker, settings, host, protocols);
     }
 }

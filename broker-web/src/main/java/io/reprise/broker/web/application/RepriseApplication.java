@@ -17,6 +17,7 @@ import io.reprise.broker.web.management.client.ActivationResource;
 import io.reprise.broker.web.management.client.ClientResource;
 import io.reprise.broker.web.management.client.ConnectionResource;
 import io.reprise.broker.web.management.client.FlowResource;
+import io.reprise.broker.web.management.client.MqttSessionResource;
 import io.reprise.broker.web.management.client.RejectionResource;
 import io.reprise.broker.web.management.endpoint.MonitorEndpoints;
 import io.reprise.broker.web.management.message.EndpointActions;
@@ -80,6 +81,7 @@ public final class RepriseApplication extends Application {
                 new ActivationResource(source),
                 new ConnectionResource(source),
                 new Snapshots(source),
+                new MqttSessionResource(source),
                 new AlarmResource(source),
                 new ClientResource(source),
                 new TransactionResource(source, clock),

@@ -10,6 +10,7 @@ import io.reprise.broker.web.management.client.ActivationResource;
 import io.reprise.broker.web.management.client.ClientResource;
 import io.reprise.broker.web.management.client.ConnectionResource;
 import io.reprise.broker.web.management.client.FlowResource;
+import io.reprise.broker.web.management.client.MqttSessionResource;
 import io.reprise.broker.web.management.client.RejectionResource;
 import io.reprise.broker.web.management.endpoint.EndpointCollection;
 import io.reprise.broker.web.management.endpoint.MonitorEndpoints;
@@ -81,6 +82,8 @@ public final class ManagedObjects {
         objects.put("MonitorMsgVpnReplayLogMsg", figures(LoggedMessageRows.columns(true)));
         objects.put("MonitorMsgVpnActivation", figures(ActivationResource.COLUMNS));
         objects.put("MonitorMsgVpnSnapshot", figures(SnapshotListing.columns(true)));
+        objects.put("MonitorMsgVpnMqttSession", figures(MqttSessionResource.COLUMNS));
+        objects.put("MonitorMsgVpnMqttSessionSubscription", figures(MqttSessionResource.SUBSCRIPTION_COLUMNS));
         objects.put("MonitorMsgVpnAlarm", figures(AlarmResource.COLUMNS));
         objects.put("MonitorMsgVpnConnection", figures(ConnectionResource.COLUMNS));
         objects.put("MonitorMsgVpnListener", figures(ConnectionResource.LISTENER_COLUMNS));

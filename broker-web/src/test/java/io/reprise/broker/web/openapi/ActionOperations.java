@@ -94,6 +94,10 @@ final class ActionOperations {
                         .takes("RepairLog", "{'dryRun':true}")
                         .tells("LogDamage")
                         .refuses(ErrorCode.MISSING_PARAMETER),
+                Description.of(
+                                "MqttSessionResource.delete",
+                                "Disconnects an MQTT session, publishes its will, and deletes it with its queue.")
+                        .takes("Nothing", EMPTY),
                 Description.of("Snapshots.delete", "Deletes the snapshot of a subject.")
                         .takes("Nothing", EMPTY)
                         .refuses(ErrorCode.INVALID_TOPIC),

@@ -276,6 +276,11 @@ final class ManagementOperations {
                         .list("MonitorMsgVpnReplayLogMsg"),
                 Description.of("LoggedMessages.read", "A message in the replay log.")
                         .object("MonitorMsgVpnReplayLogMsg"),
+                Description.of("MqttSessionResource.list", "Lists the MQTT sessions, connected and offline.")
+                        .list("MonitorMsgVpnMqttSession"),
+                Description.of("MqttSessionResource.read", "An MQTT session.").object("MonitorMsgVpnMqttSession"),
+                Description.of("MqttSessionResource.subscriptions", "Lists the subscriptions of an MQTT session.")
+                        .list("MonitorMsgVpnMqttSessionSubscription"),
                 Description.of(
                                 "Snapshots.list",
                                 "Lists the snapshots by subject. Payloads require the admin or browse "

@@ -39,6 +39,13 @@ enum Segment {
     CONNECTIONS("connections", "Connection", "connectionId", "integer", "The number of the connection.", "1"),
     FLOWS("txFlows", "TxFlow", "flowId", "integer", "The number of the flow on its endpoint.", "1"),
     REJECTIONS("rejections", "Rejection", "reason", "string", "Why messages were refused.", ""),
+    MQTT_SESSIONS(
+            "mqttSessions",
+            "MqttSession",
+            "mqttSessionClientId",
+            "string",
+            "The MQTT client id. Encode / as %2F.",
+            "sensor-7"),
     SNAPSHOTS("snapshots", "Snapshot", "subject", "string", "The subject. Encode / as %2F.", "prices/ACME"),
     ALARMS("alarms", "Alarm", "alarmName", "string", "The name of the alarm.", ""),
     ACL_PROFILES("aclProfiles", "AclProfile", "aclProfileName", "string", "The name of the ACL profile.", "sensors"),

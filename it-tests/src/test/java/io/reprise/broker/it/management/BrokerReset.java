@@ -14,6 +14,7 @@ public final class BrokerReset {
     public static void run() {
         for (String vpn : ok(as("admin").get(VPNS + "?count=100")).column("msgVpnName")) {
             String path = Api.encoded(vpn);
+            deleteMqttSessions(path);
             ok(as("admin")
                     .json(
                             "PUT",
@@ -24,6 +25,18 @@ public final class BrokerReset {
             if (!vpn.equals("default")) {
                 ok(as("admin").delete(VPNS + "/" + path));
             }
+        }
+    }
+
+    /** A clean session may end by itself meanwhile. */
+    private static void deleteMqttSessions(String vpn) {
+        for (String id : ok(as("admin").get("SEMP/v2/monitor/msgVpns/" + vpn + "/mqttSessions?count=100"))
+                .column("mqttSessionClientId")) {
+            as("admin")
+                    .json(
+                            "PUT",
+                            "SEMP/v2/action/msgVpns/" + vpn + "/mqttSessions/" + Api.encoded(id) + "/delete",
+                            "{}");
         }
     }
 

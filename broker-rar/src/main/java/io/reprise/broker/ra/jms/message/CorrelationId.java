@@ -17,7 +17,7 @@ public final class CorrelationId {
         return bytes == null ? null : BINARY_PREFIX + HexFormat.of().formatHex(bytes);
     }
 
-    static byte @Nullable [] toBytes(@Nullable String text) {
+    public static byte @Nullable [] toBytes(@Nullable String text) {
         if (text == null) {
             return null;
         }

@@ -42,6 +42,7 @@ public final class MonitorVpns {
             "topicEndpoints",
             "replayLogs",
             "snapshots",
+            "mqttSessions",
             "clients",
             "transactions",
             "activations",

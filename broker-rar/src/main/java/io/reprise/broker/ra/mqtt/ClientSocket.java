@@ -1,0 +1,153 @@
+package io.reprise.broker.ra.mqtt;
+
+import io.netty.handler.codec.mqtt.MqttConnAckMessage;
+import io.netty.handler.codec.mqtt.MqttMessage;
+import io.netty.handler.codec.mqtt.MqttPublishMessage;
+import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.ra.wire.WireConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Carries packets from a session's thread to the event loop in batches, and applies back-pressure in both directions. Methods are
+ * thread-safe unless they name the event loop.
+ */
+final class ClientSocket {
+    private static final int MAX_QUEUED_BYTES = 256 * 1024;
+    private static final int MAX_UNFINISHED_BYTES = 4 << 20;
+
+    /** How much a client may leave unread beyond the largest message that the engine stores. */
+    private static final long MAX_UNREAD_BYTES = 32 << 20;
+
+    private final WireConnection wire;
+    private final Runnable writable;
+    private final Consumer<MqttException> closer;
+
+    // Guarded by this.
+    private List<MqttMessage> queued = new ArrayList<>(0);
+    private long queuedBytes;
+    private int unfinished;
+    private long unfinishedBytes;
+    private long finishedBytes;
+    private boolean scheduled;
+    private boolean closing;
+
+    // Event loop only.
+    private boolean accepted;
+    private boolean inputEnded;
+
+    ClientSocket(WireConnection wire, Runnable writable, Consumer<MqttException> closer) {
+        this.wire = wire;
+        this.writable = writable;
+        this.closer = closer;
+    }
+
+    void send(MqttMessage packet) {
+        send(packet, 0);
+    }
+
+    synchronized void send(MqttMessage packet, int sizeBytes) {
+        if (!closing) {
+            queued.add(packet);
+            queuedBytes += sizeBytes;
+            schedule();
+        }
+    }
+
+    synchronized boolean isWritable() {
+        return queuedBytes < MAX_QUEUED_BYTES && wire.isOpen() && wire.channel().isWritable();
+    }
+
+    /** Closes the connection after the packets already sent. */
+    synchronized void close(MqttException cause) {
+        closing = true;
+        wire.execute(() -> closer.accept(cause));
+    }
+
+    /** A packet was passed to the session. Event loop. */
+    void received(int packetBytes) {
+        synchronized (this) {
+            unfinished++;
+            unfinishedBytes += packetBytes;
+        }
+        updateReading();
+    }
+
+    /** The session has finished with a received packet. */
+    synchronized void finished(int packetBytes) {
+        unfinished--;
+        unfinishedBytes -= packetBytes;
+        finishedBytes += packetBytes;
+        schedule();
+    }
+
+    /** Reads nothing more. Event loop. */
+    void endInput() {
+        inputEnded = true;
+        updateReading();
+    }
+
+    /** Whether a successful CONNACK was written. Event loop. */
+    boolean isAccepted() {
+        return accepted;
+    }
+
+    private synchronized boolean isBehind() {
+        return unfinished >= wire.context().settings().maxUnconfirmed() || unfinishedBytes >= MAX_UNFINISHED_BYTES;
+    }
+
+    private void updateReading() {
+        wire.pauseReading(inputEnded || isBehind());
+    }
+
+    private void schedule() {
+        if (!scheduled) {
+            scheduled = true;
+            wire.execute(this::flush);
+        }
+    }
+
+    private void flush() {
+        List<MqttMessage> packets;
+        long written;
+        long released;
+        synchronized (this) {
+            packets = queued;
+            queued = new ArrayList<>(0);
+            written = queuedBytes;
+            released = finishedBytes;
+            finishedBytes = 0;
+            scheduled = false;
+        }
+        wire.release(released);
+        if (wire.isOpen() && !packets.isEmpty()) {
+            write(packets);
+        }
+        updateReading();
+        if (dequeued(written)) {
+            writable.run();
+        }
+    }
+
+    /** Returns whether the session may have been waiting for this. */
+    private synchronized boolean dequeued(long bytes) {
+        boolean wasFull = queuedBytes >= MAX_QUEUED_BYTES;
+        queuedBytes -= bytes;
+        return wasFull;
+    }
+
+    private void write(List<MqttMessage> packets) {
+        for (MqttMessage packet : packets) {
+            accepted |= packet instanceof MqttConnAckMessage;
+            if (packet instanceof MqttPublishMessage) {
+                wire.messageSent();
+            }
+            wire.channel().write(packet, wire.channel().voidPromise());
+        }
+        wire.channel().flush();
+        if (wire.channel().bytesBeforeWritable() > MAX_UNREAD_BYTES) {
+            wire.disconnect(CloseReason.LIMIT_EXCEEDED, "The client sends packets but does not read the replies");
+        }
+    }
+}

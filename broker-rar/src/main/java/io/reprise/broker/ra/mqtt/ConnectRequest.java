@@ -1,0 +1,58 @@
+package io.reprise.broker.ra.mqtt;
+
+import static io.netty.handler.codec.mqtt.MqttProperties.AUTHENTICATION_DATA;
+import static io.netty.handler.codec.mqtt.MqttProperties.AUTHENTICATION_METHOD;
+import static io.netty.handler.codec.mqtt.MqttProperties.RECEIVE_MAXIMUM;
+import static io.netty.handler.codec.mqtt.MqttProperties.SESSION_EXPIRY_INTERVAL;
+
+import io.netty.handler.codec.mqtt.MqttConnectMessage;
+import io.reprise.broker.model.session.SessionChange;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a CONNECT asks of its session.
+ *
+ * @param assignedId whether the broker chose the client id
+ * @param expirySeconds as requested, before the broker's limit applies
+ */
+record ConnectRequest(
+        String clientId,
+        boolean assignedId,
+        boolean cleanStart,
+        long expirySeconds,
+        int receiveMaximum,
+        @Nullable Will will) {
+    private static final int DEFAULT_RECEIVE_MAXIMUM = 65_535;
+
+    static ConnectRequest of(MqttConnectMessage connect, boolean version5) {
+        PacketProperties properties =
+                new PacketProperties(connect.variableHeader().properties());
+        MqttException.require(
+                !properties.has(AUTHENTICATION_METHOD),
+                Reason.BAD_AUTHENTICATION_METHOD,
+                "Enhanced authentication is not supported; send a user name and password");
+        MqttException.require(
+                !properties.has(AUTHENTICATION_DATA),
+                Reason.PROTOCOL_ERROR,
+                "Authentication data requires an authentication method");
+        boolean clean = connect.variableHeader().isCleanSession();
+        String given = connect.payload().clientIdentifier();
+        MqttException.require(
+                version5 || clean || !given.isEmpty(),
+                Reason.INVALID_CLIENT_ID,
+                "A persistent session requires a client id");
+        MqttException.require(
+                given.length() <= SessionChange.MAX_ID_CHARACTERS,
+                Reason.INVALID_CLIENT_ID,
+                "A client id may have at most " + SessionChange.MAX_ID_CHARACTERS + " characters");
+        String clientId = given.isEmpty() ? "auto-" + UUID.randomUUID() : given;
+        return new ConnectRequest(
+                clientId,
+                given.isEmpty(),
+                clean,
+                properties.number(SESSION_EXPIRY_INTERVAL, version5 || clean ? 0 : Long.MAX_VALUE),
+                (int) properties.number(RECEIVE_MAXIMUM, DEFAULT_RECEIVE_MAXIMUM),
+                connect.variableHeader().isWillFlag() ? Will.of(connect, clientId) : null);
+    }
+}

@@ -1,0 +1,151 @@
+package io.reprise.broker.ra.mqtt;
+
+import static io.netty.handler.codec.mqtt.MqttProperties.CONTENT_TYPE;
+import static io.netty.handler.codec.mqtt.MqttProperties.CORRELATION_DATA;
+import static io.netty.handler.codec.mqtt.MqttProperties.PAYLOAD_FORMAT_INDICATOR;
+import static io.netty.handler.codec.mqtt.MqttProperties.PUBLICATION_EXPIRY_INTERVAL;
+import static io.netty.handler.codec.mqtt.MqttProperties.RESPONSE_TOPIC;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.mqtt.MqttProperties;
+import io.netty.handler.codec.mqtt.MqttProperties.BinaryProperty;
+import io.netty.handler.codec.mqtt.MqttProperties.IntegerProperty;
+import io.netty.handler.codec.mqtt.MqttProperties.StringPair;
+import io.netty.handler.codec.mqtt.MqttProperties.StringProperty;
+import io.reprise.broker.model.message.BodyKind;
+import io.reprise.broker.model.message.DeliveryMode;
+import io.reprise.broker.model.message.Envelope;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageBuilder;
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.ra.jms.message.CorrelationId;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Converts between MQTT application messages and the broker's. The envelope holds only what the common fields cannot. */
+final class MessageMapping {
+    private static final int MAX_FIELD_BYTES = 65_535;
+    private static final long MAX_EXPIRY_SECONDS = 0xFFFF_FFFFL;
+
+    /** An expiry interval of 0 lasts until its second is over; a time to live of 0 would mean for ever. */
+    private static final long MIN_TTL_MILLIS = 999;
+
+    private MessageMapping() {}
+
+    static String origin(String clientId) {
+        return "mqtt:" + clientId;
+    }
+
+    static MessageBuilder toMessage(
+            String topic, int qos, boolean retain, PacketProperties properties, byte[] payload) {
+        long format = properties.number(PAYLOAD_FORMAT_INDICATOR, -1);
+        MqttException.require(
+                format != 1 || isUtf8(payload),
+                Reason.INVALID_PAYLOAD_FORMAT,
+                "The payload is declared as UTF-8, but is not");
+        long expirySeconds = properties.number(PUBLICATION_EXPIRY_INTERVAL, -1);
+        String responseTopic = properties.text(RESPONSE_TOPIC);
+        List<StringPair> pairs = properties.user();
+        Map<String, Object> common = commonProperties(pairs);
+        return Message.to(TopicName.of(topic))
+                .deliveryMode(qos == 0 ? DeliveryMode.DIRECT : DeliveryMode.PERSISTENT)
+                .qos(qos)
+                .retained(retain)
+                .ttlMillis(expirySeconds < 0 ? 0 : Math.max(MIN_TTL_MILLIS, expirySeconds * 1000))
+                .contentType(properties.text(CONTENT_TYPE))
+                .replyTo(responseTopic == null ? null : TopicName.of(responseTopic))
+                .correlationId(correlationId(properties.bytes(CORRELATION_DATA)))
+                .properties(common)
+                .envelope(envelope(format == 0, common.size() == pairs.size() ? List.of() : pairs))
+                .body(format == 1 ? BodyKind.TEXT : BodyKind.BYTES, payload);
+    }
+
+    /** The first value of each name, except for names that Jakarta Messaging reserves [JMS 3.1 §3.5.1]. */
+    private static Map<String, Object> commonProperties(List<StringPair> pairs) {
+        Map<String, Object> common = new LinkedHashMap<>();
+        for (StringPair pair : pairs) {
+            if (!pair.key.isEmpty() && (!pair.key.startsWith("JMS") || pair.key.equals("JMSXGroupID"))) {
+                common.putIfAbsent(pair.key, pair.value);
+            }
+        }
+        return common;
+    }
+
+    private static Envelope envelope(boolean declaredBinary, List<StringPair> pairs) {
+        WireWriter out = new WireWriter(1).writeByte(declaredBinary ? 1 : 0);
+        pairs.forEach(pair -> out.writeString(pair.key).writeString(pair.value));
+        return new Envelope(Envelope.Protocol.MQTT, out.toByteArray());
+    }
+
+    private static @Nullable String correlationId(byte @Nullable [] data) {
+        if (data == null) {
+            return null;
+        }
+        String text = new String(data, UTF_8);
+        boolean readable =
+                text.chars().noneMatch(Character::isISOControl) && Arrays.equals(CorrelationId.toBytes(text), data);
+        return readable ? text : CorrelationId.ofBytes(data);
+    }
+
+    private static boolean isUtf8(byte[] bytes) {
+        return ByteBufUtil.isText(Unpooled.wrappedBuffer(bytes), UTF_8);
+    }
+
+    /** The properties of an outgoing PUBLISH. Values from other protocols that MQTT cannot carry are left out. */
+    static MqttProperties toProperties(Message message, long waitedMillis) {
+        MqttProperties out = new MqttProperties();
+        if (message.bodyKind() == BodyKind.TEXT && isUtf8(message.body())) {
+            out.add(new IntegerProperty(PAYLOAD_FORMAT_INDICATOR, 1));
+        }
+        if (message.ttlMillis() > 0) {
+            long seconds = Math.max(0, message.ttlMillis() / 1000 - waitedMillis / 1000);
+            out.add(new IntegerProperty(PUBLICATION_EXPIRY_INTERVAL, (int) Math.min(MAX_EXPIRY_SECONDS, seconds)));
+        }
+        if (message.contentType() != null && fits(message.contentType())) {
+            out.add(new StringProperty(CONTENT_TYPE, message.contentType()));
+        }
+        if (message.replyTo() != null
+                && MqttFilter.isTopicName(message.replyTo().text())) {
+            out.add(new StringProperty(RESPONSE_TOPIC, message.replyTo().text()));
+        }
+        byte[] correlation = CorrelationId.toBytes(message.correlationId());
+        if (correlation != null && correlation.length <= MAX_FIELD_BYTES) {
+            out.add(new BinaryProperty(CORRELATION_DATA, correlation));
+        }
+        if (!addEnvelope(message.envelope(), out)) {
+            message.properties().forEach((name, value) -> {
+                if (fits(name) && fits(value.toString())) {
+                    out.add(new MqttProperties.UserProperty(name, value.toString()));
+                }
+            });
+        }
+        return out;
+    }
+
+    /** Returns whether the envelope held the user properties. */
+    private static boolean addEnvelope(@Nullable Envelope envelope, MqttProperties out) {
+        if (envelope == null || envelope.protocol() != Envelope.Protocol.MQTT) {
+            return false;
+        }
+        WireReader in = new WireReader(envelope.bytes());
+        if (in.readByte() == 1) {
+            out.add(new IntegerProperty(PAYLOAD_FORMAT_INDICATOR, 0));
+        }
+        boolean hasPairs = in.hasMore();
+        while (in.hasMore()) {
+            out.add(new MqttProperties.UserProperty(in.readString(), in.readString()));
+        }
+        return hasPairs;
+    }
+
+    private static boolean fits(String text) {
+        return text.indexOf(0) < 0 && ByteBufUtil.utf8Bytes(text) <= MAX_FIELD_BYTES;
+    }
+}

@@ -1,0 +1,91 @@
+package io.reprise.broker.ra.mqtt;
+
+import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.session.SessionChange;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.util.OptionalLong;
+
+/** Publishes the will of a session without a connection, and ends the session. Works only from its records, so also after a restart. */
+record OfflineSession(SessionStore store, SessionQueues queues) {
+    private static final System.Logger LOG = System.getLogger(OfflineSession.class.getName());
+
+    /** Does what is due. Returns when the next thing will be, in milliseconds of the epoch, or nothing if the session is gone. */
+    OptionalLong review(long nowMillis) {
+        SessionHeader header = store.header().orElse(null);
+        if (header == null
+                || header.expirySeconds() == 0
+                || (!header.isConnected() && header.expiresMillis() <= nowMillis)) {
+            end();
+            return OptionalLong.empty();
+        }
+        if (header.isConnected()) {
+            header = header.disconnectedAt(nowMillis);
+            store.commit(store.set(SessionStore.HEADER, header.encode()));
+        }
+        Will will = store.will().orElse(null);
+        if (will != null) {
+            long dueMillis = header.disconnectedMillis() + will.delaySeconds() * 1000;
+            if (dueMillis > nowMillis) {
+                return OptionalLong.of(Math.min(dueMillis, header.expiresMillis()));
+            }
+            publish(will, header.owner());
+        }
+        return OptionalLong.of(header.expiresMillis());
+    }
+
+    /** Deletes the session, publishing a will that is still delayed [MQTT-3.1.2-8]. */
+    void end() {
+        if (store.read("").isEmpty()) {
+            return;
+        }
+        store.header().ifPresent(header -> store.will().ifPresent(will -> publish(will, header.owner())));
+        store.subscriptions().stream()
+                .map(Subscription::filter)
+                .filter(MqttFilter::isShared)
+                .forEach(shared -> queues.leave(store, shared));
+        queues.delete(store.id().vpn(), SessionQueues.nameOf(store.id().clientId()));
+        store.commit(SessionChange.removeAll(store.id().clientId()));
+    }
+
+    /** A guaranteed will is stored in the commit that removes its record, so it is published exactly once. */
+    private void publish(Will will, ClientIdentity owner) {
+        SessionChange removal = store.remove(SessionStore.WILL);
+        try {
+            MessageVpn vpn = store.broker()
+                    .routing()
+                    .connect(Caller.client(store.id().vpn(), owner))
+                    .named(store.id().clientId());
+            if (will.message().deliveryMode().isGuaranteed()) {
+                vpn.commit(WorkUnit.publishing(will.message()).change(removal)).orThrow();
+            } else {
+                store.commit(removal);
+                vpn.live().publish(will.message());
+            }
+        } catch (BrokerException e) {
+            if (isTransient(e.code())) {
+                throw e;
+            }
+            store.commit(removal);
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The will of " + store.id() + " was refused: " + e.code().slug());
+        }
+    }
+
+    private static boolean isTransient(ErrorCode code) {
+        return switch (code) {
+            case OUTCOME_UNKNOWN,
+                    NOT_STORED,
+                    BACK_PRESSURE,
+                    DATABASE_UNAVAILABLE,
+                    VPN_DOWN,
+                    VPN_STARTING,
+                    STEPPED_DOWN -> true;
+            default -> false;
+        };
+    }
+}

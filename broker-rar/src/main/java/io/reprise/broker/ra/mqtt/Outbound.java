@@ -1,0 +1,228 @@
+package io.reprise.broker.ra.mqtt;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.live.LiveEvent;
+import io.reprise.broker.model.live.LiveMessage;
+import io.reprise.broker.model.live.LiveTap;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.topic.TopicName;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the next message for a client. A subscription's retained messages follow everything published before it took effect, and
+ * precede everything after. Used only on its session's executor.
+ */
+final class Outbound {
+    private final SessionContext context;
+    private final Routes routes;
+    private final Sources sources;
+    private final Transmitter transmitter;
+
+    /** By filter, oldest first. */
+    private final Map<String, Retained> retained = new LinkedHashMap<>();
+
+    /** Retained messages that an earlier connection left unacknowledged. */
+    private final Deque<MessageRef> interrupted = new ArrayDeque<>(0);
+
+    private record Retained(Subscription subscription, LiveTap.Snapshots snapshots, String lastTopic) {}
+
+    Outbound(SessionContext context, Routes routes, Sources sources, Transmitter transmitter) {
+        this.context = context;
+        this.routes = routes;
+        this.sources = sources;
+        this.transmitter = transmitter;
+    }
+
+    void restore() {
+        SessionStore store = context.store();
+        for (MessageRef message : transmitter.restore()) {
+            if (message.isRetained()) {
+                interrupted.add(message);
+            } else if (!store.broker()
+                    .administration(store.id().vpn())
+                    .isQueued(SessionQueues.nameOf(store.id().clientId()), message.id(), message.replay())) {
+                transmitter.abandon(message);
+            }
+        }
+    }
+
+    /** @param afterTopic where an earlier connection stopped; empty for all */
+    void sendRetained(Subscription subscription, LiveTap.Snapshots snapshots, String afterTopic) {
+        if (!snapshots.isFinished()) {
+            cancelRetained(subscription.filter().text());
+            retained.put(subscription.filter().text(), new Retained(subscription, snapshots, afterTopic));
+            sources.recheckBacklog();
+        }
+    }
+
+    void cancelRetained(String filter) {
+        Retained cancelled = retained.remove(filter);
+        if (cancelled != null) {
+            cancelled.snapshots().discard();
+        }
+    }
+
+    void save(WorkUnit unit) {
+        retained.forEach((filter, rest) -> unit.change(context.store()
+                .set(SessionStore.RETAINED + filter, rest.lastTopic().getBytes(UTF_8))));
+    }
+
+    /** Returns whether anything was sent or skipped. */
+    boolean step() {
+        boolean live = transmitter.isWritable() && interrupted.isEmpty() && sendLive();
+        boolean other = transmitter.hasRoom() && (resendRetained() || sendQueued() || (!live && sendNextRetained()));
+        sources.request(transmitter.hasRoom());
+        return live || other;
+    }
+
+    private boolean sendLive() {
+        LiveEvent.Received received = sources.pollLive();
+        if (received == null) {
+            return false;
+        }
+        LiveMessage live = received.message();
+        Routes.Match match = routes.match(live.message(), received.covers().orElseThrow());
+        if (!match.subscriptions().isEmpty() && !(live.guaranteed() && match.queued()) && !isExpired(live)) {
+            OutgoingPublish publish = prepare(
+                    live.message(),
+                    0,
+                    OutgoingPublish.keepsRetain(live.message(), match.subscriptions()),
+                    match.subscriptions(),
+                    live.publishedMillis());
+            if (publish != null) {
+                transmitter.sendOnce(publish);
+            }
+        }
+        return true;
+    }
+
+    private boolean sendQueued() {
+        long throughMsgId = retained.isEmpty()
+                ? Long.MAX_VALUE
+                : firstRetained().snapshots().throughMsgId();
+        Sources.Taken taken = sources.poll(next -> !next.isOwn()
+                || next.delivery().replay() != 0
+                || next.delivery().msgId() <= throughMsgId);
+        if (taken == null) {
+            return false;
+        }
+        Delivery delivery = taken.delivery();
+        Message message = delivery.message();
+        List<Subscription> matching = matching(taken);
+        MessageRef ref = MessageRef.of(taken);
+        OptionalInt resumedQos = transmitter.resumedQos(ref);
+        boolean replayed = delivery.replay() != 0;
+        OutgoingPublish publish = matching.isEmpty() && resumedQos.isEmpty()
+                ? null
+                : prepare(
+                        message,
+                        resumedQos.orElse(OutgoingPublish.qos(message, matching)),
+                        !replayed && OutgoingPublish.keepsRetain(message, matching),
+                        matching,
+                        replayed ? context.nowMillis() : delivery.spooledTimeMillis());
+        transmitter.send(publish, ref, taken);
+        return true;
+    }
+
+    private List<Subscription> matching(Sources.Taken taken) {
+        if (!taken.isOwn()) {
+            return List.of(requireNonNull(routes.get(taken.sharedFilter())));
+        }
+        Routes.Match match =
+                routes.match(taken.delivery().message(), taken.delivery().msgId());
+        return match.queued() || taken.delivery().replay() != 0 ? match.subscriptions() : List.of();
+    }
+
+    private Retained firstRetained() {
+        return retained.values().iterator().next();
+    }
+
+    private boolean sendNextRetained() {
+        if (retained.isEmpty() || !sources.isOwnQueueWaiting()) {
+            return false;
+        }
+        Retained first = firstRetained();
+        Subscription subscription = first.subscription();
+        LiveMessage snapshot = first.snapshots().next();
+        if (snapshot != null
+                && snapshot.message().topic().text().compareTo(first.lastTopic()) > 0
+                && !isExpired(snapshot)
+                && routes.accepts(subscription, snapshot.message())) {
+            Message message = snapshot.message();
+            List<Subscription> matching = List.of(subscription);
+            transmitter.send(
+                    prepare(
+                            message,
+                            OutgoingPublish.qos(message, matching),
+                            true,
+                            matching,
+                            snapshot.publishedMillis()),
+                    MessageRef.of(snapshot),
+                    null);
+            retained.put(
+                    subscription.filter().text(),
+                    new Retained(
+                            subscription, first.snapshots(), message.topic().text()));
+        }
+        if (first.snapshots().isFinished()) {
+            retained.remove(subscription.filter().text());
+        }
+        return true;
+    }
+
+    /** One that was replaced meanwhile is given up: its successor follows. */
+    private boolean resendRetained() {
+        MessageRef ref = interrupted.poll();
+        if (ref == null) {
+            return false;
+        }
+        LiveMessage snapshot = context.store()
+                .broker()
+                .vpn(context.store().id().vpn())
+                .live()
+                .snapshot(TopicName.of(ref.retainedTopic()))
+                .filter(found -> MessageRef.of(found).equals(ref))
+                .orElse(null);
+        List<Subscription> matching = snapshot == null
+                ? List.of()
+                : routes.match(snapshot.message(), 0).subscriptions();
+        transmitter.send(
+                snapshot == null || matching.isEmpty()
+                        ? null
+                        : prepare(
+                                snapshot.message(),
+                                transmitter.resumedQos(ref).orElseThrow(),
+                                true,
+                                matching,
+                                snapshot.publishedMillis()),
+                ref,
+                null);
+        return true;
+    }
+
+    private boolean isExpired(LiveMessage live) {
+        long ttlMillis = live.message().ttlMillis();
+        return ttlMillis > 0 && context.nowMillis() - live.publishedMillis() >= ttlMillis;
+    }
+
+    private @Nullable OutgoingPublish prepare(
+            Message message, int qos, boolean retain, List<Subscription> matching, long publishedMillis) {
+        return OutgoingPublish.of(
+                message,
+                qos,
+                retain,
+                matching,
+                context.nowMillis() - publishedMillis,
+                context.client().packets());
+    }
+}

@@ -1,0 +1,150 @@
+package io.reprise.broker.ra.mqtt;
+
+import static io.netty.handler.codec.mqtt.MqttProperties.ASSIGNED_CLIENT_IDENTIFIER;
+import static io.netty.handler.codec.mqtt.MqttProperties.MAXIMUM_PACKET_SIZE;
+import static io.netty.handler.codec.mqtt.MqttProperties.REASON_STRING;
+import static io.netty.handler.codec.mqtt.MqttProperties.RECEIVE_MAXIMUM;
+import static io.netty.handler.codec.mqtt.MqttProperties.REQUEST_PROBLEM_INFORMATION;
+import static io.netty.handler.codec.mqtt.MqttProperties.SESSION_EXPIRY_INTERVAL;
+import static io.netty.handler.codec.mqtt.MqttProperties.TOPIC_ALIAS_MAXIMUM;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.mqtt.MqttConnectMessage;
+import io.netty.handler.codec.mqtt.MqttConnectReturnCode;
+import io.netty.handler.codec.mqtt.MqttFixedHeader;
+import io.netty.handler.codec.mqtt.MqttMessage;
+import io.netty.handler.codec.mqtt.MqttMessageBuilders;
+import io.netty.handler.codec.mqtt.MqttMessageIdAndPropertiesVariableHeader;
+import io.netty.handler.codec.mqtt.MqttMessageType;
+import io.netty.handler.codec.mqtt.MqttProperties;
+import io.netty.handler.codec.mqtt.MqttProperties.IntegerProperty;
+import io.netty.handler.codec.mqtt.MqttProperties.StringProperty;
+import io.netty.handler.codec.mqtt.MqttPubReplyMessageVariableHeader;
+import io.netty.handler.codec.mqtt.MqttQoS;
+import io.netty.handler.codec.mqtt.MqttSubAckMessage;
+import io.netty.handler.codec.mqtt.MqttSubAckPayload;
+import io.netty.handler.codec.mqtt.MqttUnsubAckMessage;
+import io.netty.handler.codec.mqtt.MqttUnsubAckPayload;
+import io.reprise.broker.ra.wire.WireSettings;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the control packets for one client, within its protocol version and the limits of its CONNECT. */
+record Packets(boolean version5, long maxPacketBytes, int maxAliases, boolean wantsReasons) {
+    /** The most topic aliases per connection, in each direction. */
+    static final int MAX_ALIASES = 64;
+
+    static final int MAX_PACKET_ID = 65_535;
+
+    private static final int MAX_REASON_CHARACTERS = 500;
+
+    /** At least what a packet with a reason string needs besides that string. */
+    private static final int OVERHEAD_BYTES = 16;
+
+    static Packets of(MqttConnectMessage connect, boolean version5) {
+        PacketProperties properties =
+                new PacketProperties(connect.variableHeader().properties());
+        return new Packets(
+                version5,
+                properties.number(MAXIMUM_PACKET_SIZE, Long.MAX_VALUE),
+                (int) Math.min(MAX_ALIASES, properties.number(TOPIC_ALIAS_MAXIMUM, 0)),
+                properties.number(REQUEST_PROBLEM_INFORMATION, 1) == 1);
+    }
+
+    static int receiveMaximum(WireSettings settings) {
+        return Math.min(settings.maxUnconfirmed(), MAX_PACKET_ID);
+    }
+
+    MqttMessage accepted(ConnectRequest request, boolean sessionPresent, long expirySeconds, WireSettings settings) {
+        MqttProperties properties = new MqttProperties();
+        properties.add(new IntegerProperty(RECEIVE_MAXIMUM, receiveMaximum(settings)));
+        properties.add(new IntegerProperty(MAXIMUM_PACKET_SIZE, settings.maxMessageBytes()));
+        properties.add(new IntegerProperty(TOPIC_ALIAS_MAXIMUM, MAX_ALIASES));
+        if (request.assignedId()) {
+            properties.add(new StringProperty(ASSIGNED_CLIENT_IDENTIFIER, request.clientId()));
+        }
+        if (expirySeconds != request.expirySeconds()) {
+            properties.add(new IntegerProperty(SESSION_EXPIRY_INTERVAL, (int) expirySeconds));
+        }
+        return connAck(0, sessionPresent, properties);
+    }
+
+    /** The last packet of a connection; null if the protocol version has none for this case. */
+    @Nullable
+    MqttMessage goodbye(boolean accepted, Reason reason, String text) {
+        if (!version5) {
+            return accepted || reason.returnCode().isEmpty()
+                    ? null
+                    : connAck(reason.returnCode().getAsInt(), false, MqttProperties.NO_PROPERTIES);
+        }
+        return accepted
+                ? MqttMessageBuilders.disconnect()
+                        .reasonCode((byte) reason.inDisconnect().code)
+                        .properties(reasonString(text, 0))
+                        .build()
+                : connAck(reason.inConnAck().code, false, reasonString(text, 0));
+    }
+
+    /** The refusal of a version 5 CONNECT that was not decoded, so that Netty's encoder does not know the version. */
+    static ByteBuf undecodedRefusal(Reason reason) {
+        return Unpooled.wrappedBuffer(new byte[] {0x20, 3, 0, (byte) reason.inConnAck().code, 0});
+    }
+
+    private static MqttMessage connAck(int code, boolean sessionPresent, MqttProperties properties) {
+        return MqttMessageBuilders.connAck()
+                .returnCode(MqttConnectReturnCode.valueOf((byte) code))
+                .sessionPresent(sessionPresent)
+                .properties(properties)
+                .build();
+    }
+
+    /** PUBACK, PUBREC, PUBREL or PUBCOMP. */
+    MqttMessage reply(MqttMessageType type, int packetId, Reason reason, String text) {
+        return new MqttMessage(
+                header(type),
+                new MqttPubReplyMessageVariableHeader(
+                        packetId, (byte) reason.inAcknowledgement().code, reasonString(wantsReasons ? text : "", 0)));
+    }
+
+    MqttMessage subAck(int packetId, List<Integer> codes, String text) {
+        return new MqttSubAckMessage(
+                header(MqttMessageType.SUBACK),
+                new MqttMessageIdAndPropertiesVariableHeader(
+                        packetId, reasonString(wantsReasons ? text : "", codes.size())),
+                new MqttSubAckPayload(codes.stream()
+                        .map(code -> version5 ? code : Math.min(code, Reason.UNSPECIFIED.code))
+                        .toList()));
+    }
+
+    MqttMessage unsubAck(int packetId, List<Reason> reasons) {
+        return new MqttUnsubAckMessage(
+                header(MqttMessageType.UNSUBACK),
+                new MqttMessageIdAndPropertiesVariableHeader(packetId, MqttProperties.NO_PROPERTIES),
+                new MqttUnsubAckPayload(
+                        version5
+                                ? reasons.stream()
+                                        .map(reason -> (short) reason.code)
+                                        .toList()
+                                : List.of()));
+    }
+
+    private static MqttFixedHeader header(MqttMessageType type) {
+        return new MqttFixedHeader(
+                type, false, type == MqttMessageType.PUBREL ? MqttQoS.AT_LEAST_ONCE : MqttQoS.AT_MOST_ONCE, false, 0);
+    }
+
+    private MqttProperties reasonString(String text, int payloadBytes) {
+        if (text.isEmpty()) {
+            return MqttProperties.NO_PROPERTIES;
+        }
+        String shown = text.substring(0, Math.min(text.length(), MAX_REASON_CHARACTERS))
+                .replaceAll("\\p{C}", "?");
+        MqttProperties properties = new MqttProperties();
+        if (OVERHEAD_BYTES + payloadBytes + ByteBufUtil.utf8Bytes(shown) <= maxPacketBytes) {
+            properties.add(new StringProperty(REASON_STRING, shown));
+        }
+        return properties;
+    }
+}

@@ -1,0 +1,50 @@
+package io.reprise.broker.ra.mqtt;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.ra.jms.options.ReplayWish;
+import java.net.URLDecoder;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The payload that a client publishes to start a replay of its session's queue. */
+final class ReplayCommand {
+    static final String RESERVED = "$reprise/";
+    static final String TOPIC = RESERVED + "replay";
+    private static final int MAX_BYTES = 2048;
+
+    private ReplayCommand() {}
+
+    static ReplayWish parse(byte[] payload) {
+        if (payload.length > MAX_BYTES) {
+            throw malformed();
+        }
+        Map<String, String> options = new HashMap<>();
+        for (String option : new String(payload, UTF_8).split("&", -1)) {
+            String[] parts = option.split("=", 2);
+            if (parts.length < 2 || options.put(parts[0].strip(), decode(parts[1].strip())) != null) {
+                throw malformed();
+            }
+        }
+        String from = options.remove(ReplayWish.FROM);
+        String id = options.remove(ReplayWish.ID);
+        if (from == null || id == null || !options.isEmpty()) {
+            throw malformed();
+        }
+        return ReplayWish.of(from, id);
+    }
+
+    /** A plus sign stays, because time zone offsets contain one. */
+    private static String decode(String value) {
+        try {
+            return URLDecoder.decode(value.replace("+", "%2B"), UTF_8);
+        } catch (IllegalArgumentException e) {
+            throw malformed();
+        }
+    }
+
+    private static MqttException malformed() {
+        return MqttException.of(ErrorCode.INVALID_PARAMETER, "Expected the payload replayFrom=<start>&replayId=<name>");
+    }
+}

@@ -1,0 +1,45 @@
+package io.reprise.broker.ra.mqtt;
+
+import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.message.WireWriter;
+
+/**
+ * The record that every session has.
+ *
+ * @param owner the identity of the latest connection, under which the will is published
+ * @param disconnectedMillis milliseconds of the epoch; 0 while connected, or if the broker died meanwhile
+ */
+record SessionHeader(ClientIdentity owner, boolean version5, long expirySeconds, long disconnectedMillis) {
+    boolean isConnected() {
+        return disconnectedMillis == 0;
+    }
+
+    SessionHeader disconnectedAt(long millis) {
+        return new SessionHeader(owner, version5, expirySeconds, millis);
+    }
+
+    long expiresMillis() {
+        return disconnectedMillis + expirySeconds * 1000;
+    }
+
+    byte[] encode() {
+        return new WireWriter(64)
+                .writeString(owner.username())
+                .writeString(owner.address())
+                .writeByte(owner.administrator() ? 1 : 0)
+                .writeByte(version5 ? 5 : 4)
+                .writeVarLong(expirySeconds)
+                .writeVarLong(disconnectedMillis)
+                .toByteArray();
+    }
+
+    static SessionHeader decode(byte[] stored) {
+        WireReader in = new WireReader(stored);
+        return new SessionHeader(
+                new ClientIdentity(in.readString(), in.readString(), in.readByte() == 1),
+                in.readByte() == 5,
+                in.readVarLong(),
+                in.readVarLong());
+    }
+}

@@ -1,0 +1,133 @@
+package io.reprise.broker.ra.mqtt;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointName;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.endpoint.RejectToSender;
+import io.reprise.broker.model.management.EndpointAdministration;
+import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.ra.wire.WireClient;
+import io.reprise.broker.ra.wire.WireContext;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Creates and deletes the queues of sessions and of shared subscriptions. A record is written before its queue is created and removed
+ * after it is deleted, so that a crash leaves no queue without a session. Thread-safe; all methods block.
+ */
+final class SessionQueues {
+    private static final int HASH_BYTES = 16;
+
+    private final WireContext context;
+
+    /** Keeps a group's last member from deleting the queue while another client joins. */
+    private final List<Object> groupLocks =
+            Stream.generate(Object::new).limit(64).toList();
+
+    SessionQueues(WireContext context) {
+        this.context = context;
+    }
+
+    static String nameOf(String clientId) {
+        return EndpointName.MQTT_PREFIX + hash(clientId);
+    }
+
+    static String nameOf(MqttFilter shared) {
+        return EndpointName.MQTT_SHARE_PREFIX + hash(shared.text());
+    }
+
+    private static String hash(String text) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)), 0, HASH_BYTES);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every Java platform has SHA-256", e);
+        }
+    }
+
+    /** Throws if the queue is missing and the client's user may not own another one. */
+    void requireAllowance(Client client, String queue) {
+        if (find(client.vpn().name(), queue).isEmpty()) {
+            context.requireEndpointAllowance(new WireClient(client.vpn().name(), client.identity(), client.vpn()));
+        }
+    }
+
+    /** Gives the session's own queue exactly these filters, creating it if necessary. */
+    void configure(Client client, Set<TopicFilter> filters) {
+        String name = nameOf(client.id());
+        String vpn = client.vpn().name();
+        Optional<EndpointView> queue = find(vpn, name);
+        if (queue.isEmpty()) {
+            create(client, name, settings(), List.copyOf(filters));
+        } else if (!filters.equals(Set.copyOf(queue.get().subscriptions()))) {
+            context.broker().routing().setSubscriptions(Caller.management(vpn), name, filters);
+        }
+    }
+
+    void join(Client client, SessionStore store, Subscription shared) {
+        String name = nameOf(shared.filter());
+        synchronized (lock(name)) {
+            store.commit(store.set(shared));
+            if (find(store.id().vpn(), name).isEmpty()) {
+                create(
+                        client,
+                        name,
+                        settings().shared().with(EndpointAttributes.PERMISSION, Permission.CONSUME),
+                        shared.filter().filters());
+            }
+        }
+    }
+
+    void leave(SessionStore store, MqttFilter shared) {
+        String name = nameOf(shared);
+        String key = SessionStore.SUBSCRIPTION + shared.text();
+        synchronized (lock(name)) {
+            if (!store.records().existsElsewhere(store.id().clientId(), key)) {
+                delete(store.id().vpn(), name);
+            }
+            store.commit(store.remove(key));
+        }
+    }
+
+    void delete(String vpn, String name) {
+        if (find(vpn, name).isPresent()) {
+            endpoints(Caller.management(vpn)).deleteEndpoint(EndpointKind.QUEUE, name);
+        }
+    }
+
+    Optional<EndpointView> find(String vpn, String name) {
+        return context.broker().administration(vpn).endpoint(EndpointKind.QUEUE, name);
+    }
+
+    EndpointAdministration endpoints(Caller caller) {
+        return context.broker().routing().endpoints(caller);
+    }
+
+    private void create(Client client, String name, EndpointSettings settings, List<TopicFilter> filters) {
+        endpoints(client.caller()).createEndpoint(EndpointKind.QUEUE, name, settings, filters);
+    }
+
+    /** A full queue drops new messages, so that an absent subscriber cannot stop the publishers. */
+    private EndpointSettings settings() {
+        return EndpointSettings.clientCreated(EndpointKind.QUEUE)
+                .with(EndpointAttributes.MAX_SPOOL_USAGE, (long)
+                        context.settings().sessionQueueMegabytes())
+                .with(EndpointAttributes.MAX_MSG_SIZE, 30_000_000L)
+                .with(EndpointAttributes.REJECT_MSG_TO_SENDER, RejectToSender.NEVER);
+    }
+
+    private Object lock(String name) {
+        return groupLocks.get(Math.floorMod(name.hashCode(), groupLocks.size()));
+    }
+}

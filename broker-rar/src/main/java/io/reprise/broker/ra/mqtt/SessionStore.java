@@ -1,0 +1,79 @@
+package io.reprise.broker.ra.mqtt;
+
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.session.SessionChange;
+import io.reprise.broker.model.session.SessionRecords;
+import io.reprise.broker.model.vpn.Broker;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The durable records of one session. Commits block. */
+record SessionStore(Broker broker, SessionId id) {
+    static final String HEADER = "session";
+    static final String WILL = "will";
+
+    /** Followed by the filter. */
+    static final String SUBSCRIPTION = "sub/";
+
+    /** Followed by a filter whose retained messages were not all sent. The value is the last topic sent. */
+    static final String RETAINED = "retained/";
+
+    /** Followed by the id of a QoS 2 publish that the client has not released. */
+    static final String INBOUND = "in/";
+
+    /** Followed by the id of an unfinished delivery. */
+    static final String OUTBOUND = "out/";
+
+    SessionRecords records() {
+        return broker.administration(id.vpn()).sessionRecords();
+    }
+
+    /** The records whose keys have a prefix, by the rest of the key. */
+    Map<String, byte[]> read(String prefix) {
+        Map<String, byte[]> found = new LinkedHashMap<>();
+        records().of(id.clientId()).forEach((key, value) -> {
+            if (key.startsWith(prefix)) {
+                found.put(key.substring(prefix.length()), value);
+            }
+        });
+        return found;
+    }
+
+    Optional<SessionHeader> header() {
+        return Optional.ofNullable(read(HEADER).get("")).map(SessionHeader::decode);
+    }
+
+    Optional<Will> will() {
+        return Optional.ofNullable(read(WILL).get("")).map(Will::decode);
+    }
+
+    List<Subscription> subscriptions() {
+        return read(SUBSCRIPTION).entrySet().stream()
+                .map(each -> Subscription.decode(each.getKey(), each.getValue()))
+                .toList();
+    }
+
+    SessionChange set(String key, byte[] value) {
+        return new SessionChange(id.clientId(), key, value);
+    }
+
+    SessionChange set(Subscription subscription) {
+        return set(SUBSCRIPTION + subscription.filter().text(), subscription.encode());
+    }
+
+    SessionChange remove(String key) {
+        return SessionChange.remove(id.clientId(), key);
+    }
+
+    void commit(SessionChange change) {
+        commit(new WorkUnit().change(change));
+    }
+
+    void commit(WorkUnit unit) {
+        if (!unit.isEmpty()) {
+            broker.vpn(id.vpn()).commit(unit).orThrow();
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package io.reprise.broker.ra.mqtt;
+
+import static java.util.Objects.requireNonNull;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.session.SessionRecords;
+import io.reprise.broker.ra.wire.WireContext;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/** The sessions that are in use, and the timers of those that are offline. Thread-safe. */
+final class Sessions {
+    private static final System.Logger LOG = System.getLogger(Sessions.class.getName());
+    private static final long CLOSE_SECONDS = 10;
+    private static final int REVIEWS_AT_ONCE = 8;
+
+    private final WireContext context;
+    private final SessionQueues queues;
+    private final Map<SessionId, Held> inUse = new ConcurrentHashMap<>();
+    private final Map<SessionId, Future<?>> timers = new ConcurrentHashMap<>();
+
+    /** By VPN. A VPN has a new instance after each recovery, and its sessions are then reviewed again. */
+    private final Map<String, SessionRecords> reviewed = new ConcurrentHashMap<>();
+
+    private final CountDownLatch drained = new CountDownLatch(1);
+    private volatile boolean closing;
+
+    private record Held(Session session, int holders) {}
+
+    Sessions(WireContext context) {
+        this.context = context;
+        queues = new SessionQueues(context);
+    }
+
+    WireContext context() {
+        return context;
+    }
+
+    SessionQueues queues() {
+        return queues;
+    }
+
+    boolean isClosing() {
+        return closing;
+    }
+
+    /** Returns the only object for this id. It is kept until each call has been matched by {@link #release}. */
+    Session acquire(SessionId id) {
+        return requireNonNull(inUse.compute(
+                        id,
+                        (same, held) -> held == null
+                                ? new Held(new Session(this, id), 1)
+                                : new Held(held.session(), held.holders() + 1)))
+                .session();
+    }
+
+    void release(SessionId id) {
+        inUse.computeIfPresent(
+                id, (same, held) -> held.holders() == 1 ? null : new Held(held.session(), held.holders() - 1));
+        if (closing && inUse.isEmpty()) {
+            drained.countDown();
+        }
+    }
+
+    /** Sets or cancels the next review. Only the session itself calls this. */
+    void schedule(SessionId id, OptionalLong atMillis) {
+        Future<?> previous = timers.remove(id);
+        if (previous != null) {
+            previous.cancel(false);
+        }
+        atMillis.ifPresent(millis -> timers.put(
+                id,
+                context.timer()
+                        .schedule(
+                                () -> acquire(id).review(() -> {}),
+                                millis - context.clock().millis(),
+                                TimeUnit.MILLISECONDS)));
+    }
+
+    /** Tries again in a second. If the VPN is not served here, the session is reviewed when it is again. */
+    void reviewFailed(SessionId id, MqttException cause) {
+        LOG.log(System.Logger.Level.DEBUG, () -> id + " could not be updated: " + cause.text());
+        schedule(
+                id,
+                closing || records(id.vpn()).isEmpty()
+                        ? OptionalLong.empty()
+                        : OptionalLong.of(context.clock().millis() + 1000));
+    }
+
+    /** Reviews all sessions of the VPNs that have been recovered since the last call. Does not block. */
+    void reviewRecovered() {
+        List<String> vpns = context.broker().vpnNames();
+        reviewed.keySet().retainAll(vpns);
+        for (String vpn : vpns) {
+            records(vpn)
+                    .filter(records -> !records.equals(reviewed.put(vpn, records)))
+                    .ifPresent(records -> {
+                        Queue<String> ids = new ConcurrentLinkedQueue<>(records.ids());
+                        for (int i = 0; i < REVIEWS_AT_ONCE; i++) {
+                            reviewNext(vpn, ids);
+                        }
+                    });
+        }
+    }
+
+    /** A few at a time, so that reconnecting clients find free threads. */
+    private void reviewNext(String vpn, Queue<String> ids) {
+        String next = ids.poll();
+        if (next != null && !closing) {
+            acquire(new SessionId(vpn, next)).review(() -> reviewNext(vpn, ids));
+        }
+    }
+
+    private Optional<SessionRecords> records(String vpn) {
+        try {
+            return Optional.of(context.broker().administration(vpn).sessionRecords());
+        } catch (BrokerException notServed) {
+            reviewed.remove(vpn);
+            return Optional.empty();
+        }
+    }
+
+    /** Waits until the closed connections have stored their state. Wills and expiries that remain are due at the next start. */
+    void close() {
+        closing = true;
+        timers.values().forEach(timer -> timer.cancel(false));
+        try {
+            if (!inUse.isEmpty() && !drained.await(CLOSE_SECONDS, TimeUnit.SECONDS)) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        inUse.size() + " MQTT sessions will be recovered as after a crash");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

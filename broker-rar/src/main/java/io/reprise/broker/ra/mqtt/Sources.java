@@ -1,0 +1,252 @@
+package io.reprise.broker.ra.mqtt;
+
+import static java.util.Objects.requireNonNull;
+
+import io.reprise.broker.model.consumer.DeliveryHandler;
+import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.consumer.RemoteConnection;
+import io.reprise.broker.model.consumer.RemoteReceiver;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.delivery.FlowEnd;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.live.LiveEvent;
+import io.reprise.broker.model.live.LiveTap;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.wire.CloseReason;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where a connection's messages come from: its own queue, the queues of its shared subscriptions, and a live tap. Each queue gets one
+ * credit at a time, so that no message is read before the client can take it. Used only on its session's executor.
+ */
+final class Sources {
+    /** In place of a shared subscription's filter: the session's own queue. */
+    static final String OWN = "";
+
+    private final SessionContext context;
+    private final Consumer<MqttException> close;
+    private final Map<String, Source> bound = new LinkedHashMap<>(2);
+    private final List<Source> retired = new ArrayList<>(0);
+    private final Deque<Taken> taken = new ArrayDeque<>(1);
+    private @Nullable RemoteConnection connection;
+    private @Nullable LiveTap tap;
+
+    /** A delivery that has not been settled. */
+    record Taken(Source source, Delivery delivery) {
+        boolean isOwn() {
+            return source.filter.equals(OWN);
+        }
+
+        String sharedFilter() {
+            return source.filter;
+        }
+
+        /** A QoS 2 delivery is resumed after a lost connection, so that is no failed attempt. */
+        void exempt() {
+            source.receiver.exempt(delivery.token());
+        }
+
+        void acknowledge(WorkUnit unit) {
+            unit.acknowledge(delivery);
+            source.open--;
+        }
+
+        private void release() {
+            source.receiver.settle(delivery.token(), Outcome.RELEASE);
+            source.open--;
+        }
+    }
+
+    Sources(SessionContext context, Consumer<MqttException> close) {
+        this.context = context;
+        this.close = close;
+    }
+
+    void bind(String filter, String queue) {
+        if (bound.containsKey(filter)) {
+            return;
+        }
+        Client client = context.client();
+        if (connection == null) {
+            connection = client.vpn().openRemoteConnection(context.executor());
+        }
+        Flow flow = context.wire()
+                .broker()
+                .redelivery()
+                .bind(client.caller(), new BindRequest(EndpointKind.QUEUE, queue, client.id()));
+        try {
+            bound.put(filter, new Source(filter, flow, connection));
+        } catch (RuntimeException e) {
+            flow.close();
+            throw e;
+        }
+    }
+
+    /** Stops a shared subscription. Its flow stays until the client has acknowledged what it was sent [MQTT-3.10.4-3]. */
+    void retire(String filter) {
+        Source source = bound.remove(filter);
+        if (source != null) {
+            source.active = false;
+            source.receiver.revokeCredit();
+            List<Taken> unsent =
+                    taken.stream().filter(each -> each.source().equals(source)).toList();
+            taken.removeAll(unsent);
+            unsent.forEach(Taken::release);
+            retired.add(source);
+        }
+    }
+
+    /** Unbinds retired flows. Their acknowledgements must have been submitted. */
+    void closeFinished() {
+        retired.removeIf(source -> {
+            if (source.open == 0) {
+                source.receiver.close();
+                source.flow.close();
+            }
+            return source.open == 0;
+        });
+    }
+
+    Flow ownFlow() {
+        return requireNonNull(bound.get(OWN)).flow;
+    }
+
+    /** Sets the tap's filters. At QoS 1 and 2 it supplies only direct messages. */
+    LiveTap.Snapshots tap(Collection<Subscription> subscriptions, List<TopicFilter> snapshots) {
+        if (tap == null) {
+            tap = context.client().vpn().live().openTap(context.client().id(), context.executor()::wake);
+        }
+        List<TopicFilter> all = new ArrayList<>();
+        List<TopicFilter> directOnly = new ArrayList<>();
+        subscriptions.stream()
+                .filter(each -> !each.filter().isShared())
+                .forEach(each -> (each.isQueued() ? directOnly : all)
+                        .addAll(each.filter().filters()));
+        return tap.change(all, directOnly, snapshots);
+    }
+
+    LiveEvent.@Nullable Received pollLive() {
+        return tap == null ? null : tap.poll();
+    }
+
+    /** Takes the first delivery that may be sent now. */
+    @Nullable
+    Taken poll(Predicate<Taken> isDue) {
+        for (Iterator<Taken> all = taken.iterator(); all.hasNext(); ) {
+            Taken next = all.next();
+            if (isDue.test(next)) {
+                all.remove();
+                next.source().holding = false;
+                return next;
+            }
+        }
+        return null;
+    }
+
+    /** Whether the own queue's next message has been taken, or it has had none since {@link #recheckBacklog}. */
+    boolean isOwnQueueWaiting() {
+        Source own = bound.get(OWN);
+        return own == null || own.holding || (own.idle && !(own.lastDoubted && own.open > 0));
+    }
+
+    void recheckBacklog() {
+        Source own = bound.get(OWN);
+        if (own != null) {
+            own.idle = false;
+            own.request(false);
+        }
+    }
+
+    /** Grants or revokes the credit of all queues. */
+    void request(boolean wanted) {
+        for (Source source : bound.values()) {
+            source.request(wanted);
+        }
+    }
+
+    void close(CloseReason reason) {
+        if (tap != null) {
+            tap.close();
+        }
+        List.copyOf(bound.keySet()).forEach(this::retire);
+        if (connection != null) {
+            switch (reason) {
+                case CLIENT_CLOSED -> connection.close();
+                case CONNECTION_LOST, TIMEOUT, TAKEN_OVER, PROTOCOL_ERROR -> connection.lost();
+                default -> connection.abort();
+            }
+        }
+        retired.forEach(source -> source.flow.close());
+    }
+
+    /** One bound queue. */
+    final class Source implements DeliveryHandler {
+        private final String filter;
+        private final Flow flow;
+        private final RemoteReceiver receiver;
+        private boolean active = true;
+        private boolean hasCredit;
+        private boolean holding;
+        private boolean idle;
+
+        /** While a doubted message is open, the engine may withhold the rest of the backlog. */
+        private boolean lastDoubted;
+
+        private int open;
+
+        private Source(String filter, Flow flow, RemoteConnection remote) {
+            this.filter = filter;
+            this.flow = flow;
+            receiver = remote.attach(flow, this);
+        }
+
+        private void request(boolean wanted) {
+            if (wanted && !hasCredit && !holding) {
+                hasCredit = true;
+                receiver.addCredit(1);
+            } else if (!wanted && hasCredit) {
+                hasCredit = receiver.revokeCredit() == 0;
+            }
+        }
+
+        @Override
+        public void onDelivery(Delivery delivery) {
+            hasCredit = false;
+            holding = true;
+            idle = false;
+            lastDoubted = delivery.doubted();
+            open++;
+            Taken next = new Taken(this, delivery);
+            if (active) {
+                taken.add(next);
+            } else {
+                next.release();
+            }
+        }
+
+        @Override
+        public void onIdle() {
+            idle = true;
+        }
+
+        @Override
+        public void onEnd(FlowEnd end) {
+            if (active) {
+                close.accept(MqttException.of(end.code(), end.reason()));
+            }
+        }
+    }
+}

@@ -1,0 +1,266 @@
+package io.reprise.broker.ra.mqtt;
+
+import static io.reprise.broker.model.testing.MqttPeer.CLEAN;
+import static io.reprise.broker.model.testing.MqttPeer.PUBACK;
+import static io.reprise.broker.model.testing.MqttPeer.RETAIN;
+import static io.reprise.broker.model.testing.MqttPeer.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.model.message.BodyKind;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.testing.MqttPeer;
+import io.reprise.broker.model.testing.MqttPeer.Packet;
+import io.reprise.broker.model.topic.TopicName;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MqttDeliveryTest extends MqttFixture {
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5})
+    void deliversAtTheLowerOfBothQosLevels(int level) throws IOException {
+        MqttPeer subscriber = connect(level, "sub", CLEAN, "");
+        MqttPeer publisher = connect(level, "pub", CLEAN, "");
+
+        for (int granted : List.of(0, 1, 2, 0)) {
+            assertThat(subscriber.subscribe("a/#", granted)).hasToString("SUBACK 0" + granted);
+            for (int qos = 0; qos <= 2; qos++) {
+                publisher.publish("a", qos, granted + "-" + qos);
+                assertThat(subscriber.receive())
+                        .hasToString("a q" + Math.min(qos, granted) + " " + granted + "-" + qos);
+            }
+        }
+        assertThat(subscriber.unsubscribe("a/#")).hasToString(level == 5 ? "UNSUBACK 00" : "UNSUBACK");
+        assertThat(subscriber.unsubscribe("a/#")).hasToString(level == 5 ? "UNSUBACK 11" : "UNSUBACK");
+        subscriber.subscribe("b", 0);
+        publisher.publish("a", 1, "unwanted");
+        publisher.publish("b", 1, "last");
+        assertThat(subscriber.receive()).hasToString("b q0 last");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void keepsTheOrderOfABurst(int qos) throws IOException {
+        MqttPeer subscriber = persistent("sub");
+        subscriber.subscribe("t", 2);
+        MqttPeer publisher = connect(4, "pub", CLEAN, "");
+
+        for (int i = 1; i <= 1100; i++) {
+            publisher.startPublish("t", qos, 0, i, "", "" + i);
+        }
+        publisher.flush();
+
+        for (int i = 1; i <= 1100; i++) {
+            assertThat(subscriber.receive()).hasToString("t q" + qos + " " + i);
+        }
+        for (int i = 1; qos > 0 && i <= 1100; i++) {
+            assertThat(publisher.read().id()).isEqualTo(i);
+        }
+    }
+
+    @Test
+    void changingTheQosLosesAndRepeatsNothing() throws IOException {
+        MqttPeer subscriber = clean("sub");
+        MqttPeer publisher = connect(4, "pub", CLEAN, "");
+        subscriber.subscribe("t", 0);
+
+        for (int round = 1; round <= 10; round++) {
+            Set<String> missing = new HashSet<>();
+            for (int id = round * 50; id < round * 50 + 50; id++) {
+                publisher.startPublish("t", 1, 0, id, "", "" + id);
+                missing.add("" + id);
+            }
+            publisher.flush();
+            subscriber.subscribe("t", round % 2);
+            while (!missing.isEmpty()) {
+                assertThat(missing.remove(subscriber.receive().payload())).isTrue();
+            }
+        }
+    }
+
+    @Test
+    void overlappingSubscriptionsGetOneCopyWithAllIdentifiers() throws IOException {
+        MqttPeer peer = clean("a");
+        peer.subscribe("a/+", 0, "0b07");
+        peer.subscribe("a/#", 1, "0b08");
+
+        peer.publish("a/b", 2, "x");
+        Packet first = peer.receive();
+        peer.publish("a/b", 0, "y");
+
+        assertThat(first).hasToString("a/b q1 x");
+        assertThat(first.properties()).isEqualTo("0b070b08");
+        assertThat(peer.receive()).hasToString("a/b q0 y");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void noLocalSkipsTheClientsOwnMessages(int qos) throws IOException {
+        MqttPeer peer = clean("a");
+        peer.subscribe("t", 0x04 | qos);
+
+        peer.publish("t", qos, "own");
+        clean("b").publish("t", qos, "other");
+
+        assertThat(peer.receive().payload()).isEqualTo("other");
+    }
+
+    @Test
+    void forwardsPropertiesUnchanged() throws IOException {
+        String user = "26" + text("b") + text("1") + "26" + text("JMS_x") + text("ü") + "26" + text("b") + text("2");
+        List<String> all = List.of("0101", "03" + text("text/x"), "08" + text("re/ply"), "090002ff00", user);
+        MqttPeer peer = clean("a");
+        peer.subscribe("t", 1);
+
+        peer.publish("t", 1, RETAIN, String.join("", all), "€");
+
+        assertThat(peer.receive().properties()).contains(all).hasSameSizeAs(String.join("", all));
+        Message stored =
+                engine.vpn().live().snapshot(TopicName.of("t")).orElseThrow().message();
+        assertThat(stored.properties()).isEqualTo(Map.of("b", "1"));
+        assertThat(stored.bodyKind()).isEqualTo(BodyKind.TEXT);
+    }
+
+    @Test
+    void leavesOutWhatMqttCannotCarry() throws IOException {
+        MqttPeer peer = clean("a");
+        peer.subscribe("#", 2);
+
+        engine.vpn()
+                .commit(WorkUnit.publishing(Message.to(TopicName.of("a+b")).build())
+                        .publish(Message.to(TopicName.of("t"))
+                                .replyTo(TopicName.queueTopic("q"))
+                                .property("nul", "\0")
+                                .property("n", 5)
+                                .build()))
+                .orThrow();
+
+        Packet packet = peer.receive();
+        assertThat(packet).hasToString("t q2");
+        assertThat(packet.properties()).isEqualTo("26" + text("n") + text("5"));
+    }
+
+    @Test
+    void usesTopicAliasesInBothDirections() throws IOException {
+        MqttPeer peer = connect(5, "a", CLEAN, "220001");
+        peer.subscribe("+", 0);
+
+        peer.publish("t", 0, 0, "230005", "1");
+        peer.publish("", 0, 0, "230005", "2");
+        peer.publish("u", 0, 0, "230005", "3");
+        peer.publish("", 0, 0, "230005", "4");
+
+        assertThat(peer.receive(4)).containsExactly("t q0 1", "q0 2", "u q0 3", "u q0 4");
+    }
+
+    @Test
+    void respectsTheClientsReceiveMaximumAndPacketSize() throws IOException {
+        MqttPeer peer = connect(5, "a", CLEAN, "210001 2700000020");
+        peer.subscribe("t", 1);
+        String property = "26" + text("k") + text("v");
+        peer.publish("t", 1, 0, property, "x".repeat(18));
+        peer.publish("t", 1, 0, property, "x".repeat(17));
+        peer.publish("t", 1, "waits");
+
+        Packet first = peer.read();
+        peer.publish("t", 0, "passes");
+
+        assertThat(first.rest()).hasSize(17);
+        assertThat(peer.read()).hasToString("t q0 passes");
+        peer.acknowledge(PUBACK, first.id());
+        assertThat(peer.read()).hasToString("t q1 waits");
+    }
+
+    @Test
+    void continuesWhenASlowReaderCatchesUp() throws IOException {
+        MqttPeer slow = clean("slow");
+        slow.subscribe("t", 0);
+        MqttPeer publisher = clean("pub");
+
+        for (int i = 0; i < 3; i++) {
+            publisher.publish("t", 0, "x".repeat(5_000_000));
+        }
+
+        for (int i = 0; i < 3; i++) {
+            assertThat(slow.read().rest().length).isEqualTo(5_000_000);
+        }
+    }
+
+    @Test
+    void aSharedSubscriptionGivesEachMessageToOneMember() throws IOException {
+        MqttPeer first = clean("first");
+        MqttPeer second = clean("second");
+        first.publish("t", 1, RETAIN, "", "retained");
+        assertThat(first.subscribe("$share/g/t", 2)).hasToString("SUBACK 01");
+        second.publish("t", 0, "direct");
+        assertThat(first.receive()).hasToString("t q0 direct");
+        second.publish("t", 1, "open");
+        assertThat(first.read()).hasToString("t q1 open");
+        second.subscribe("$share/g/t", 1);
+
+        first.close();
+
+        Packet inherited = second.read();
+        assertThat(inherited).hasToString("t q1 open");
+        eventually(() -> sessions().find(VPN, "first").isEmpty());
+        second.unsubscribe("$share/g/t");
+        assertThat(queues()).isEmpty();
+        second.acknowledge(PUBACK, inherited.id());
+        second.publish("t", 1, "still connected");
+        second.disconnect();
+    }
+
+    @Test
+    void aBusyMemberDoesNotHoldUpItsGroup() throws IOException {
+        MqttPeer busy = connect(5, "busy", CLEAN, "210001");
+        busy.subscribe("$share/g/t", 1);
+        for (int i = 1; i <= 3; i++) {
+            busy.publish("t", 1, "" + i);
+        }
+        busy.read();
+
+        MqttPeer free = clean("free");
+        free.subscribe("$share/g/t", 1);
+
+        assertThat(free.receive(2)).containsExactly("t q1 2", "t q1 3");
+    }
+
+    @Test
+    void replaysTheSessionsSubscriptionsOncePerReplayId() throws IOException {
+        define("'replayLogs':[{'replayLogName':'log','ingressEnabled':true,'egressEnabled':true,'maxSpoolUsage':10}]");
+        MqttPeer peer = persistent("a");
+        peer.publish("t", 1, RETAIN, "", "early");
+        peer.subscribe("t", 0x29);
+        peer.publish("t", 1, "open");
+        Packet open = peer.read();
+
+        peer.publish("$reprise/replay", 1, "replayId=one%201&replayFrom=beginning\n");
+
+        assertThat(peer.receive()).hasToString("t q1 early");
+        Packet copy = peer.receive();
+        assertThat(copy).hasToString("t q1 open");
+        assertThat(copy.id()).isNotEqualTo(open.id());
+        peer.acknowledge(PUBACK, open.id());
+        peer.publish("$reprise/replay", 1, "replayFrom=beginning&replayId=one 1");
+        peer.publish("t", 1, "live");
+        assertThat(peer.receive()).hasToString("t q1 live");
+    }
+
+    @Test
+    void explainsARefusedReplay() throws IOException {
+        MqttPeer peer = persistent("a");
+        MqttPeer clean = clean("b");
+
+        peer.startPublish("$reprise/replay", 1, 0, 1, "", "replayFrom=beginning");
+        clean.startPublish("$reprise/replay", 1, 0, 1, "", "replayFrom=beginning&replayId=x");
+
+        assertThat(peer.read()).hasToString("PUBACK 83");
+        assertThat(clean.read().properties()).isEqualTo("1f" + text("A replay requires a persistent session"));
+    }
+}
