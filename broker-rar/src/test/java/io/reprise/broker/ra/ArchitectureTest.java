@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.reprise.broker.engine.SingletonRules;
 import java.time.Instant;
 import java.util.Date;
 import java.util.Timer;
@@ -23,6 +24,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 /** STYLE 1 and 3 for the adapter: JCA and Jakarta Messaging here and nowhere else, the engine through the seam alone. */
 @AnalyzeClasses(packages = "io.reprise.broker.ra", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
+    @ArchTest
+    static final ArchRule usesTheSingletons = SingletonRules.NO_BYPASS;
+
     @ArchTest
     static final ArchRule seesTheSeamOnly = classes()
             .should()

@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.reprise.broker.engine.SingletonRules;
 import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -25,6 +26,9 @@ import java.util.concurrent.TimeUnit;
 /** STYLE 3 for this module: HTTP here and nowhere else, the engine through the seam alone. */
 @AnalyzeClasses(packages = "io.reprise.broker.web", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
+    @ArchTest
+    static final ArchRule usesTheSingletons = SingletonRules.NO_BYPASS;
+
     @ArchTest
     static final ArchRule seesTheSeamOnly = classes()
             .should()
@@ -47,6 +51,7 @@ class ArchitectureTest {
                     "org.eclipse.microprofile.health",
                     "jakarta.annotation.security",
                     "org.wildfly.security..",
+                    "org.jboss.msc.service",
                     "org.apache.hc..");
 
     @ArchTest
@@ -61,6 +66,8 @@ class ArchitectureTest {
     static final ArchRule asksTheSecurityDomainInOnePlace = noClasses()
             .that()
             .resideOutsideOfPackage("io.reprise.broker.web.security")
+            .and()
+            .doNotHaveSimpleName("ElytronSecrets")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.wildfly..");
@@ -78,6 +85,8 @@ class ArchitectureTest {
     static final ArchRule offersBeansInOnePlace = noClasses()
             .that()
             .haveNameNotMatching(".*\\.health\\.(MicroProfileHealth|HealthProcedures|ProcedureBean)")
+            .and()
+            .doNotHaveSimpleName("EngineResource")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
@@ -86,7 +95,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule looksNothingUpButTheBroker = noClasses()
             .that()
-            .doNotHaveSimpleName("JndiBrokerSource")
+            .resideOutsideOfPackage("io.reprise.broker.web.broker")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("javax.naming..", "jakarta.ejb..");
@@ -107,7 +116,7 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat(describe(
                     "make threads",
-                    type -> type.getPackageName().startsWith("java.util.concurrent")
+                    type -> type.getPackageName().equals("java.util.concurrent")
                             && !HANDING_OVER.contains(type.getName())))
             .orShould()
             .callConstructor(Thread.class, Runnable.class);

@@ -3,7 +3,7 @@ package io.reprise.broker.web;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Redelivery;
 import io.reprise.broker.model.vpn.VpnName;
 import io.reprise.broker.web.settings.WebSettings;
 import jakarta.servlet.ServletException;
@@ -73,7 +73,7 @@ public final class HttpServer implements BeforeEachCallback, AfterEachCallback {
     public void afterEach(ExtensionContext context) throws ServletException {
         try (engine) {
             // Consumers outlive their engine. Streams end with it, soon enough for the default limit.
-            boolean hasConsumers = spy().calls(MessageVpn.class, "bind").anyMatch(Call::hasReturned);
+            boolean hasConsumers = spy().calls(Redelivery.class, "bind").anyMatch(Call::hasReturned);
             if (hasConsumers || context.getExecutionException().isPresent()) {
                 deployment().close();
             } else {

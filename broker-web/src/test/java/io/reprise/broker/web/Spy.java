@@ -7,10 +7,14 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.replay.ReplayLog;
-import io.reprise.broker.model.replay.Replays;
 import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Redelivery;
+import io.reprise.broker.model.vpn.Replay;
+import io.reprise.broker.model.vpn.Routing;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Collection;
@@ -35,7 +39,11 @@ public final class Spy {
             LiveSubjects.class,
             LiveSubscription.class,
             EndpointMessages.class,
-            Replays.class,
+            Replay.class,
+            Routing.class,
+            Redelivery.class,
+            VpnEndpoints.class,
+            ReplayLogAdministration.class,
             ReplayLog.class);
 
     private final Collection<Call> calls = new ConcurrentLinkedQueue<>();
@@ -91,8 +99,13 @@ public final class Spy {
         return calls().filter(call -> type.isInstance(call.target()) && names.contains(call.name()));
     }
 
+    /** Uses the declaring interface, so that an inherited method is intercepted through all of its subtypes. */
     private static String key(Class<?> type, String method) {
-        return type.getName() + "." + method;
+        return Stream.of(type.getMethods())
+                .filter(each -> each.getName().equals(method))
+                .map(each -> each.getDeclaringClass().getName() + "." + method)
+                .findFirst()
+                .orElse(method);
     }
 
     /** A misspelled name would make "was never called" assertions pass. */

@@ -12,11 +12,12 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.replay.Replays;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Replay;
 import io.reprise.broker.web.request.PayloadType;
 import java.time.Duration;
 import java.time.Instant;
@@ -126,17 +127,19 @@ public final class TestEngine implements AutoCloseable {
 
     /** The identities with which the code under test connected. */
     public List<ClientIdentity> callers() {
-        return spy.calls(Broker.class, "vpn")
-                .filter(call -> call.arguments().size() == 2)
-                .map(call -> call.argument(ClientIdentity.class))
+        return spy.calls()
+                .flatMap(call -> call.arguments().stream())
+                .map(argument -> argument instanceof Caller caller ? caller.client() : argument)
+                .filter(ClientIdentity.class::isInstance)
+                .map(ClientIdentity.class::cast)
                 .toList();
     }
 
     /** The administrative actions on messages and replays that the code under test requested. */
     public List<Call> actions() {
-        Set<String> reads = Set.of("after", "message", "count", "status", "counts");
+        Set<String> reads = Set.of("after", "message", "count", "status", "counts", "logs");
         return spy.calls()
-                .filter(call -> call.target() instanceof EndpointMessages || call.target() instanceof Replays)
+                .filter(call -> call.target() instanceof EndpointMessages || call.target() instanceof Replay)
                 .filter(call -> !reads.contains(call.name()))
                 .toList();
     }

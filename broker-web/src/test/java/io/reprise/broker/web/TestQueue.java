@@ -14,6 +14,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Redelivery;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,7 @@ public final class TestQueue {
     /** The successful binds. */
     public List<BindRequest> binds() {
         return engine.spy()
-                .calls(MessageVpn.class, "bind")
+                .calls(Redelivery.class, "bind")
                 .filter(Call::hasReturned)
                 .map(call -> call.argument(BindRequest.class))
                 .toList();

@@ -4,6 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.web.application.RepriseApplication;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.error.ErrorPageServlet;
 import io.reprise.broker.web.live.LiveStreams;
 import io.reprise.broker.web.receive.Receiving;
@@ -33,12 +34,15 @@ import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Set;
+import java.util.function.Function;
 import org.jboss.resteasy.core.ResteasyDeploymentImpl;
 import org.jboss.resteasy.plugins.server.undertow.UndertowJaxrsServer;
 import org.jboss.resteasy.spi.ResteasyDeployment;
@@ -61,6 +65,9 @@ final class WebDeployment implements AutoCloseable {
 
     WebDeployment(WebSettings settings) throws ServletException {
         this.settings = settings;
+        inject("routing", Broker::routing);
+        inject("replay", Broker::replay);
+        inject("redelivery", Broker::redelivery);
         PathHandler paths = Handlers.path();
         server = Undertow.builder()
                 .addHttpListener(0, "localhost")
@@ -111,6 +118,25 @@ final class WebDeployment implements AutoCloseable {
         undeploy();
         server.stop();
         executor.shutdownNow();
+    }
+
+    /** Fills an EJB field as the server does, with a proxy for the current engine's singleton. */
+    private void inject(String name, Function<Broker, Object> singleton) throws ServletException {
+        try {
+            Field field = EngineResource.class.getDeclaredField(name);
+            field.setAccessible(true);
+            Object reference = Proxy.newProxyInstance(
+                    getClass().getClassLoader(),
+                    new Class<?>[] {field.getType()},
+                    (proxy, method, arguments) -> new Call(singleton.apply(broker()), method, arguments).proceed());
+            for (Object resource : singletons()) {
+                if (resource instanceof EngineResource) {
+                    field.set(resource, reference);
+                }
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new ServletException(e);
+        }
     }
 
     private Instant now() {

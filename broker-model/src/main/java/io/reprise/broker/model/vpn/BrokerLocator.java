@@ -1,7 +1,7 @@
 package io.reprise.broker.model.vpn;
 
 /**
- * The one session bean that adapter and web look up, as {@code java:global/broker-ear/broker-ejb/Lifecycle!} and this
+ * The start-up bean that adapter and web look up, as {@code java:global/broker-ear/broker-ejb/Lifecycle!} and this
  * interface's name. It hands out the broker, a plain object, so that nobody calls an EJB on the hot path and settlements work
  * while the beans are already gone [WILDFLY.md 16].
  */

@@ -7,6 +7,7 @@ import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.ra.artemis.ArtemisNames;
 import io.reprise.broker.ra.inbound.ResolvedDestination.Source;
@@ -62,15 +63,17 @@ final class EndpointBinding {
      */
     Flow bind(Broker broker) {
         lookAgain();
-        MessageVpn vpn =
-                broker.vpn(destination.vpnName(), settings.identity().login().identity(broker));
+        Caller caller =
+                Caller.client(destination.vpnName(), settings.identity().login().identity(broker));
+        MessageVpn vpn = broker.routing().connect(caller);
+        DeclaredQueues queues = new DeclaredQueues(vpn, broker.routing().endpoints(caller));
         Flow flow = switch (destination.source()) {
             case ENDPOINT ->
-                new EndpointSetup(vpn, destination, settings)
+                new EndpointSetup(broker, caller, queues, destination, settings)
                         .bind(
                                 clientName,
-                                settings.endpoint().deadMessageQueue().map(name -> deadMessageQueue(vpn, name)));
-            case TEMPORARY, SHARED_TEMPORARY -> temporary(vpn);
+                                settings.endpoint().deadMessageQueue().map(name -> deadMessageQueue(queues, name)));
+            case TEMPORARY, SHARED_TEMPORARY -> temporary(broker, caller);
             case LIVE -> live(vpn);
         };
         try {
@@ -83,29 +86,26 @@ final class EndpointBinding {
     }
 
     /** The endpoint stays while the activation lives, also while it is paused: its messages gather. */
-    private Flow temporary(MessageVpn vpn) {
+    private Flow temporary(Broker broker, Caller caller) {
         ActivationSettings.Flow wanted = settings.flow();
         TemporaryEndpoint mine = held;
         if (mine == null) {
-            mine = vpn.createTemporary(
-                    destination.source() == Source.TEMPORARY
-                            ? new TemporaryRequest.Subscription(
-                                    destination.topic(), wanted.selector(), destination.declared())
-                            : new TemporaryRequest.SharedSubscription(
-                                    destination.endpointName(),
-                                    destination.topic(),
-                                    wanted.selector(),
-                                    destination.declared()));
+            TemporaryRequest request = destination.source() == Source.TEMPORARY
+                    ? new TemporaryRequest.Subscription(destination.topic(), wanted.selector(), destination.declared())
+                    : new TemporaryRequest.SharedSubscription(
+                            destination.endpointName(), destination.topic(), wanted.selector(), destination.declared());
+            mine = broker.routing().createTemporary(caller, request);
             held = mine;
         }
         try {
-            return vpn.bind(new BindRequest(
+            BindRequest request = new BindRequest(
                     mine.kind(),
                     mine.name(),
                     clientName,
                     "",
                     wanted.prefetch(),
-                    settings.redelivery(destination.declared())));
+                    settings.redelivery(destination.declared()));
+            return broker.redelivery().bind(caller, request);
         } catch (BrokerException e) {
             if (e.code() == ErrorCode.NOT_FOUND) {
                 release(); // the VPN was opened anew while this was paused: the next attempt makes another
@@ -159,12 +159,12 @@ final class EndpointBinding {
         }
     }
 
-    private String deadMessageQueue(MessageVpn vpn, String jndiName) {
+    private String deadMessageQueue(DeclaredQueues queues, String jndiName) {
         try {
             DestinationResolver.Named queue = resolver.deadMessageQueue(jndiName);
             boolean declared = queue.origin() == ResolvedDestination.Origin.DECLARED
                     || queue.name().equals(ArtemisNames.DEAD_LETTER_QUEUE);
-            return new DeclaredQueues(vpn).provide(queue.name(), declared);
+            return queues.provide(queue.name(), declared);
         } catch (InvalidPropertyException e) {
             throw new BrokerException(
                     ErrorCode.INVALID_PARAMETER, "dLQJNDIName = '" + jndiName + "' is not a queue", e);

@@ -1,6 +1,8 @@
 package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.DurableSubscription;
+import io.reprise.broker.model.delivery.DurableSubscription.Sharing;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -11,9 +13,9 @@ import io.reprise.broker.model.error.Idempotent;
 import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.jms.DeclaredQueues;
-import io.reprise.broker.ra.jms.DurableSubscriptions;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
@@ -25,14 +27,23 @@ import java.util.Optional;
 final class EndpointSetup {
     private static final Logger LOG = System.getLogger(EndpointSetup.class.getName());
 
-    private final MessageVpn vpn;
+    private final Broker broker;
+    private final Caller caller;
+    private final DeclaredQueues declaredQueues;
     private final EndpointAdministration endpoints;
     private final ResolvedDestination destination;
     private final ActivationSettings settings;
 
-    EndpointSetup(MessageVpn vpn, ResolvedDestination destination, ActivationSettings settings) {
-        this.vpn = vpn;
-        this.endpoints = vpn.endpoints();
+    EndpointSetup(
+            Broker broker,
+            Caller caller,
+            DeclaredQueues declaredQueues,
+            ResolvedDestination destination,
+            ActivationSettings settings) {
+        this.broker = broker;
+        this.caller = caller;
+        this.declaredQueues = declaredQueues;
+        this.endpoints = broker.routing().endpoints(caller);
         this.destination = destination;
         this.settings = settings;
     }
@@ -48,14 +59,15 @@ final class EndpointSetup {
         ActivationSettings.Flow wanted = settings.flow();
         // A durable subscription applies its selector when a message is published.
         String selector = queue ? wanted.selector() : "";
-        return vpn.bind(new BindRequest(
+        BindRequest request = new BindRequest(
                 destination.kind(),
                 name,
                 clientName,
                 selector,
                 wanted.prefetch(),
                 settings.redelivery(limited),
-                destination.subscriptions()));
+                destination.subscriptions());
+        return broker.redelivery().bind(caller, request);
     }
 
     /** Also applies to an existing endpoint, because a sender may have created it first. */
@@ -80,7 +92,7 @@ final class EndpointSetup {
                     EndpointSettings.clientCreated(EndpointKind.QUEUE),
                     destination.subscriptions()));
         }
-        String name = new DeclaredQueues(vpn).provide(destination.endpointName(), destination.declared());
+        String name = declaredQueues.provide(destination.endpointName(), destination.declared());
         find(name).ifPresent(this::addMissingSubscriptions);
         return name;
     }
@@ -96,13 +108,10 @@ final class EndpointSetup {
     private String provideSubscription() {
         String name = destination.endpointName();
         find(name).ifPresent(this::refuseGuessedTopicChange);
-        new DurableSubscriptions(endpoints)
-                .provideForBean(new DurableSubscriptions.Request(
-                        name,
-                        destination.topic(),
-                        settings.flow().selector(),
-                        settings.subscription().shared(),
-                        destination.declared()));
+        Sharing sharing = settings.subscription().shared() ? Sharing.SHARED : Sharing.ANY;
+        DurableSubscription wanted = new DurableSubscription(
+                name, destination.topic(), settings.flow().selector(), sharing, destination.declared());
+        broker.routing().subscribe(caller, wanted);
         return name;
     }
 

@@ -1,7 +1,11 @@
 package io.reprise.broker.ra.jms;
 
 import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Browse;
+import io.reprise.broker.model.delivery.DurableSubscription;
+import io.reprise.broker.model.delivery.DurableSubscription.Sharing;
 import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
@@ -10,6 +14,8 @@ import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.ra.jms.message.MessageIds;
 import io.reprise.broker.ra.jms.options.DestinationOptions;
@@ -29,16 +35,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConsumerBinding {
     private final MessageVpn vpn;
-    private final DurableSubscriptions subscriptions;
+    private final Broker broker;
+    private final Caller caller;
+    private final DeclaredQueues declaredQueues;
     private final JmsConnectionInfo connection;
     private final InstantSource clock;
     private volatile boolean noLocalUsed;
 
     /** @param clock from which relative times of replays count back */
-    ConsumerBinding(
-            MessageVpn vpn, DurableSubscriptions subscriptions, JmsConnectionInfo connection, InstantSource clock) {
+    ConsumerBinding(MessageVpn vpn, Broker broker, Caller caller, JmsConnectionInfo connection, InstantSource clock) {
         this.vpn = vpn;
-        this.subscriptions = subscriptions;
+        this.broker = broker;
+        this.caller = caller;
+        this.declaredQueues = new DeclaredQueues(vpn, broker.routing().endpoints(caller));
         this.connection = connection;
         this.clock = clock;
     }
@@ -99,14 +108,21 @@ final class ConsumerBinding {
                         selector(info),
                         standard)
                 : new TemporaryRequest.Subscription(topic, selector(info), standard);
-        return OwningFlow.bind(vpn, request, connection.getClientId());
+        TemporaryEndpoint endpoint = createTemporary(request);
+        try {
+            return new OwningFlow(bind(endpoint.kind(), endpoint.name(), "", List.of()), endpoint);
+        } catch (RuntimeException e) {
+            endpoint.close();
+            throw e;
+        }
     }
 
     private Flow subscription(JmsConsumerInfo info, DestinationOptions destination) {
         String endpoint = SubscriptionEndpoint.nameOf(explicitClientId(), info.getSubscriptionName());
         TopicFilter topic = TopicFilter.of(destination.name());
-        subscriptions.provide(new DurableSubscriptions.Request(
-                endpoint, topic, selector(info), info.isShared(), Destinations.isDeclared(info.getDestination())));
+        Sharing sharing = info.isShared() ? Sharing.SHARED : Sharing.UNSHARED;
+        boolean standard = Destinations.isDeclared(info.getDestination());
+        broker.routing().subscribe(caller, new DurableSubscription(endpoint, topic, selector(info), sharing, standard));
         return bind(EndpointKind.TOPIC_ENDPOINT, endpoint, "", List.of(topic));
     }
 
@@ -136,14 +152,28 @@ final class ConsumerBinding {
         return BrokerException.refused(code, wish.toString(), actual, allowed);
     }
 
+    TemporaryEndpoint createTemporary(TemporaryRequest request) {
+        return broker.routing().createTemporary(caller, request);
+    }
+
+    Browse browse(String queueName, String selector) {
+        return broker.redelivery()
+                .browse(caller, EndpointKind.QUEUE, EndpointName.of(queueName).text(), selector);
+    }
+
+    DeclaredQueues declaredQueues() {
+        return declaredQueues;
+    }
+
     /** Ends the durable subscription of that name. */
     void unsubscribe(String subscriptionName) {
-        subscriptions.unsubscribe(SubscriptionEndpoint.nameOf(explicitClientId(), subscriptionName));
+        broker.routing().unsubscribe(caller, SubscriptionEndpoint.nameOf(explicitClientId(), subscriptionName));
     }
 
     private Flow bind(EndpointKind kind, String name, String selector, List<TopicFilter> topics) {
-        return vpn.bind(new BindRequest(
-                kind, name, connection.getClientId(), selector, Prefetch.INHERIT, RedeliveryOverride.NONE, topics));
+        BindRequest request = new BindRequest(
+                kind, name, connection.getClientId(), selector, Prefetch.INHERIT, RedeliveryOverride.NONE, topics);
+        return broker.redelivery().bind(caller, request);
     }
 
     /** The consumer's selector, narrowed for {@code noLocal}, which is defined only for topics. */

@@ -28,9 +28,9 @@ public final class DeclaredQueues {
     private final EndpointAdministration endpoints;
 
     /** @param vpn the client's view, whose access rules apply */
-    public DeclaredQueues(MessageVpn vpn) {
+    public DeclaredQueues(MessageVpn vpn, EndpointAdministration endpoints) {
         this.vpn = vpn;
-        this.endpoints = vpn.endpoints();
+        this.endpoints = endpoints;
     }
 
     /**

@@ -1,8 +1,5 @@
 package io.reprise.broker.ra.jms;
 
-import io.reprise.broker.model.delivery.Browse;
-import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.DeliveryMode;
@@ -74,8 +71,8 @@ final class InVmProvider extends ImmediateProvider implements ListenerPump.Troub
         this.settings = settings;
     }
 
-    Browse browse(String queueName, String selector) {
-        return vpn.browse(EndpointKind.QUEUE, EndpointName.of(queueName).text(), selector);
+    ConsumerBinding binding() {
+        return binding;
     }
 
     MessageContext messageContext() {

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.jms;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.vpn.VpnEndListeners;
 import io.reprise.broker.ra.jms.message.MessageIds;
@@ -62,17 +63,17 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
      * @param executor runs wake-ups of listeners and outcomes that are not waited for; never called while it closes
      * @throws JMSException if the client id can't be one
      */
-    public static RepriseConnection open(MessageVpn vpn, ConnectionSettings settings, Executor executor)
+    public static RepriseConnection open(Broker broker, Caller caller, ConnectionSettings settings, Executor executor)
             throws JMSException {
-        return open(vpn, settings, executor, RepriseConnection::new);
+        return open(broker, caller, settings, executor, RepriseConnection::new);
     }
 
     static <C extends RepriseConnection> C open(
-            MessageVpn vpn, ConnectionSettings settings, Executor executor, Constructor<C> constructor)
+            Broker broker, Caller caller, ConnectionSettings settings, Executor executor, Constructor<C> constructor)
             throws JMSException {
         JmsConnectionInfo info = info(settings);
-        ConsumerBinding binding =
-                new ConsumerBinding(vpn, new DurableSubscriptions(vpn.endpoints()), info, InstantSource.system());
+        MessageVpn vpn = broker.routing().connect(caller);
+        ConsumerBinding binding = new ConsumerBinding(vpn, broker, caller, info, InstantSource.system());
         InVmProvider provider = new InVmProvider(vpn, binding, info, executor, settings);
         Thread thread = Thread.currentThread();
         ClassLoader loader = thread.getContextClassLoader();

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.jms;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.jms.session.AcknowledgeMode;
 import jakarta.jms.Connection;
@@ -161,8 +162,8 @@ public final class RepriseConnectionFactory implements XAQueueConnectionFactory,
             Broker current = broker.get();
             ClientIdentity client =
                     new Login(userName == null ? "" : userName, password == null ? "" : password).identity(current);
-            C connection =
-                    RepriseConnection.open(current.vpn(vpnName, client), settings, executor, kind.apply(current));
+            C connection = RepriseConnection.open(
+                    current, Caller.client(vpnName, client), settings, executor, kind.apply(current));
             register(connection, current);
             return connection;
         } catch (BrokerException e) {

@@ -47,7 +47,7 @@ class RepriseSession extends SendingSession {
             throws JMSException {
         super(connection, id, acknowledgeMode);
         this.provider = connection.provider();
-        this.declaredQueues = new DeclaredQueues(provider.vpn());
+        this.declaredQueues = provider.binding().declaredQueues();
         this.gate = connection.gate();
         this.domain = domain;
         this.temporaries = temporaries;
@@ -80,7 +80,7 @@ class RepriseSession extends SendingSession {
     public TemporaryQueue createTemporaryQueue() throws JMSException {
         checkClosed();
         domain.requireQueues();
-        return temporaries.createQueue(provider.vpn());
+        return temporaries.createQueue(provider.binding());
     }
 
     @Override
@@ -128,7 +128,7 @@ class RepriseSession extends SendingSession {
     Browse browse(RepriseQueue queue, @Nullable String selector) throws JMSException {
         try {
             DestinationOptions.refuse(queue, ErrorCode.REPLAY_BROWSER, "browsing");
-            return provider.browse(queue.getQueueName(), selector == null ? "" : selector);
+            return provider.binding().browse(queue.getQueueName(), selector == null ? "" : selector);
         } catch (BrokerException e) {
             throw JmsErrors.of(e);
         }

@@ -6,7 +6,6 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.ra.jms.options.DestinationOptions;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.InvalidDestinationException;
@@ -30,9 +29,9 @@ public final class TemporaryDestinations {
 
     private record Owned(@Nullable TemporaryEndpoint endpoint, AtomicInteger consumers) {}
 
-    TemporaryQueue createQueue(MessageVpn vpn) throws JMSException {
+    TemporaryQueue createQueue(ConsumerBinding binding) throws JMSException {
         try {
-            TemporaryEndpoint queue = vpn.createTemporary(new TemporaryRequest.Queue());
+            TemporaryEndpoint queue = binding.createTemporary(new TemporaryRequest.Queue());
             byName.put(queue.name(), new Owned(queue, new AtomicInteger()));
             return new RepriseTemporaryQueue(queue.name(), this);
         } catch (BrokerException e) {

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.outbound;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.VpnEndListeners;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterEnvironments;
@@ -263,7 +264,7 @@ final class RepriseManagedConnection implements ManagedConnection {
             AdapterEnvironment environment = adapter.environment();
             Broker broker = environment.engine().broker();
             RepriseConnection opened = RepriseConnection.open(
-                    broker.vpn(vpnName, login.identity(broker)), settings, environment.shortTasks());
+                    broker, Caller.client(vpnName, login.identity(broker)), settings, environment.shortTasks());
             opened.branch().refuseWorkWhen(environment.transactions()::isRolledBack);
             stopWatchingVpn =
                     broker.shared(VpnEndListeners.class, VpnEndListeners::new).add(vpnName, reason -> broken = true);

@@ -4,8 +4,9 @@ import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.wire.WireRegistry;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -60,7 +61,7 @@ public final class WireContext {
      * @throws BrokerException {@code SUBSCRIPTION_LIMIT}
      */
     public void requireEndpointAllowance(WireClient client) {
-        VpnAdministration vpn = broker.administration(client.vpnName());
+        VpnEndpoints vpn = broker.routing().endpoints(Caller.management(client.vpnName()));
         int limit = settings.maxEndpointsPerUser();
         int total = Arrays.stream(EndpointKind.values())
                 .mapToInt(vpn::endpointCount)

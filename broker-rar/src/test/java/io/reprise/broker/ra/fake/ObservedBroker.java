@@ -2,11 +2,16 @@ package io.reprise.broker.ra.fake;
 
 import io.reprise.broker.engine.vpn.InMemoryBroker;
 import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Redelivery;
+import io.reprise.broker.model.vpn.Routing;
 import io.reprise.broker.model.vpn.VpnName;
 import java.time.Duration;
 import java.util.List;
@@ -81,9 +86,37 @@ public final class ObservedBroker implements AfterEachCallback {
             return ObservedBroker.this.vpn(name).observe(target.vpn(name, client));
         }
 
+        public Routing routing() {
+            return new RecordingRouting().proxy();
+        }
+
+        public Redelivery redelivery() {
+            return new RecordingRedelivery().proxy();
+        }
+
         public void close(Duration drain) {
             closings.add(drain);
             target.close(drain);
+        }
+    }
+
+    final class RecordingRouting extends Decorator<Routing> {
+        RecordingRouting() {
+            super(Routing.class, engine.broker().routing());
+        }
+
+        public MessageVpn connect(Caller caller) {
+            return vpn(caller.vpnName()).observe(target.connect(caller));
+        }
+    }
+
+    final class RecordingRedelivery extends Decorator<Redelivery> {
+        RecordingRedelivery() {
+            super(Redelivery.class, engine.broker().redelivery());
+        }
+
+        public Flow bind(Caller caller, BindRequest request) {
+            return vpn(caller.vpnName()).observe(request, target.bind(caller, request));
         }
     }
 }

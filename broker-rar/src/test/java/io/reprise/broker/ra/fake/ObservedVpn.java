@@ -62,6 +62,10 @@ public final class ObservedVpn {
         return new RecordingVpn(vpn).proxy();
     }
 
+    Flow observe(BindRequest request, Flow flow) {
+        return observed(request.kind(), request.endpointName()).observe(request, flow);
+    }
+
     public ScriptedLive live() {
         return live;
     }
@@ -236,7 +240,7 @@ public final class ObservedVpn {
         }
 
         public Flow bind(BindRequest request) {
-            return observed(request.kind(), request.endpointName()).observe(request, target.bind(request));
+            return observe(request, target.bind(request));
         }
 
         public LiveSubjects live() {

@@ -12,6 +12,7 @@ import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
@@ -232,7 +233,8 @@ class BeanSettingsTest {
     }
 
     private void publish(String topic) throws JMSException {
-        try (var connection = RepriseConnection.open(vpn.spi(), ConnectionSettings.DEFAULTS, Runnable::run)) {
+        try (var connection = RepriseConnection.open(
+                broker.spi(), Caller.management("default"), ConnectionSettings.DEFAULTS, Runnable::run)) {
             Session session = connection.createSession();
             session.createProducer(session.createTopic(topic)).send(session.createTextMessage("text"));
         }

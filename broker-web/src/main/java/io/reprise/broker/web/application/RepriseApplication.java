@@ -1,6 +1,7 @@
 package io.reprise.broker.web.application;
 
 import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.broker.JndiBrokerSource;
 import io.reprise.broker.web.condition.ConditionalHeaders;
 import io.reprise.broker.web.definition.DefinitionsResource;
@@ -60,24 +61,25 @@ public final class RepriseApplication extends Application {
     /** As the server makes it. */
     public RepriseApplication() {
         this(new JndiBrokerSource(), InstantSource.system());
+        EngineResource.inject(singletons);
     }
 
     public RepriseApplication(BrokerSource source, InstantSource clock) {
         singletons = Set.of(
                 new ConfigVpns(source),
-                new ConfigSpools(source),
-                new Subscriptions(source),
+                new ConfigSpools(),
+                new Subscriptions(),
                 new MonitorVpns(source),
-                new MonitorEndpoints(source),
-                new EndpointActions(source),
-                new ReplayActions(source, clock),
+                new MonitorEndpoints(),
+                new EndpointActions(),
+                new ReplayActions(clock),
                 new ConfigObjects(source),
                 new DeliveryPointParts(source),
                 new DefinitionsResource(source),
                 new MonitorReplayLogs(source),
                 new LoggedMessages(source, clock),
-                new ReplayLogActions(source, clock),
-                new Messages(source),
+                new ReplayLogActions(clock),
+                new Messages(),
                 new ActivationResource(source),
                 new ConnectionResource(source),
                 new Snapshots(source),
@@ -89,11 +91,11 @@ public final class RepriseApplication extends Application {
                 new FlowResource(source),
                 new RejectionResource(source),
                 new NotBuilt(),
-                new PublishResource(source, clock),
-                new ConsumerResource(source),
-                new ProduceResource(source, clock),
-                new ConsumeResource(source),
-                new SnapshotResource(source),
+                new PublishResource(clock),
+                new ConsumerResource(),
+                new ProduceResource(clock),
+                new ConsumeResource(),
+                new SnapshotResource(),
                 new MetricsResource(source),
                 new HealthResource(source),
                 new OpenApiResource(),

@@ -9,7 +9,7 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
 /**
- * Finds the broker through the engine's one session bean. Nothing is kept: before the engine has started, while it stops and after
+ * Finds the broker through the engine's start-up bean. Nothing is kept: before the engine has started, while it stops and after
  * a failed start the answer is 503, and the next request looks again [WILDFLY.md 16].
  */
 public final class JndiBrokerSource implements BrokerSource {

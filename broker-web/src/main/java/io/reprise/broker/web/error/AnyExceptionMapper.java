@@ -1,6 +1,7 @@
 package io.reprise.broker.web.error;
 
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.web.broker.EngineResource;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
@@ -24,6 +25,9 @@ public final class AnyExceptionMapper implements ExceptionMapper<Throwable> {
         String incident = UUID.randomUUID().toString();
         String method = RequestFacts.method(request);
         UriInfo requestUri = RequestFacts.uri(uri);
+        if (EngineResource.isUnavailable(fault)) {
+            return ErrorAnswers.of(ErrorCode.VPN_DOWN, "The broker is not running in this server", method, requestUri);
+        }
         LOG.log(System.Logger.Level.ERROR, "incident " + incident + ": " + method + " " + requestUri.getPath(), fault);
         return ErrorAnswers.of(
                 ErrorCode.INTERNAL_ERROR,

@@ -7,7 +7,7 @@ import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.security.Roles;
@@ -27,14 +27,8 @@ import java.util.Set;
 
 /** Gives what a subject holds now: its snapshot, its newest messages, or what came after a position (spec 3.3). */
 @Path("rest/consume")
-public final class ConsumeResource {
+public final class ConsumeResource extends EngineResource {
     private static final Set<String> PARAMETERS = Set.of("history", "epoch", "seq");
-
-    private final BrokerSource source;
-
-    public ConsumeResource(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @RolesAllowed({Roles.ADMIN, Roles.CLIENT})
@@ -46,7 +40,7 @@ public final class ConsumeResource {
                 ? Optional.empty()
                 : subject.flatMap(name -> query.checked(() -> SubjectText.filterOfOne(name)));
         query.problems().throwIfAny();
-        LiveSubjects live = Callers.vpn(source, query.vpn(), request).live();
+        LiveSubjects live = Callers.vpn(routing, query.vpn(), request).live();
         SubjectContent content = filter.isEmpty()
                 ? snapshot(live, subject.orElseThrow())
                 : new ContentReader(live).read(LiveRequest.of(List.of(filter.get()), start, "GET /rest/consume"));

@@ -8,7 +8,7 @@ import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.request.PayloadType;
 import io.reprise.broker.web.security.Callers;
@@ -29,14 +29,13 @@ import java.util.UUID;
 
 /** Publishes a message on a subject (spec 3.3). */
 @Path("rest/produce")
-public final class ProduceResource {
+public final class ProduceResource extends EngineResource {
     private static final Set<String> PARAMETERS = Set.of("closure", "retained", "qos");
 
-    private final BrokerSource source;
     private final InstantSource clock;
 
-    public ProduceResource(BrokerSource source, InstantSource clock) {
-        this.source = source;
+    public ProduceResource(InstantSource clock) {
+
         this.clock = clock;
     }
 
@@ -68,7 +67,7 @@ public final class ProduceResource {
                 .senderTimestampMillis(clock.millis());
         try {
             type.readInto(message, body, headers.getHeaderString(HttpHeaders.CONTENT_LENGTH));
-            publish(Callers.vpn(source, query.vpn(), request), withContent(message.build()));
+            publish(Callers.vpn(routing, query.vpn(), request), withContent(message.build()));
             return ProduceAnswer.ok(query.subjectText(), closure);
         } catch (BrokerException refusal) {
             return ProduceAnswer.refused(query.subjectText(), closure, refusal);

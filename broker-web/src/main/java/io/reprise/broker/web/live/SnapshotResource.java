@@ -1,7 +1,7 @@
 package io.reprise.broker.web.live;
 
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.security.Roles;
@@ -20,12 +20,7 @@ import java.util.Set;
 
 /** Deletes the snapshot of a subject (spec 3.1, 3.3); 200 means durably, whether there was one or not. */
 @Path("rest/snapshot")
-public final class SnapshotResource {
-    private final BrokerSource source;
-
-    public SnapshotResource(BrokerSource source) {
-        this.source = source;
-    }
+public final class SnapshotResource extends EngineResource {
 
     @DELETE
     @RolesAllowed({Roles.ADMIN, Roles.CLIENT})
@@ -33,7 +28,7 @@ public final class SnapshotResource {
         SubjectQuery query = SubjectQuery.ofOne(uri.getQueryParameters(), Set.of());
         Optional<TopicName> subject = query.subject();
         query.problems().throwIfAny();
-        boolean deleted = Callers.vpn(source, query.vpn(), request).live().deleteSnapshot(subject.orElseThrow());
+        boolean deleted = Callers.vpn(routing, query.vpn(), request).live().deleteSnapshot(subject.orElseThrow());
         Map<String, Object> answer = new LinkedHashMap<>();
         answer.put("subject", query.subjectText());
         answer.put("deleted", deleted);

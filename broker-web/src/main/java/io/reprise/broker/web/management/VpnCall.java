@@ -1,5 +1,6 @@
 package io.reprise.broker.web.management;
 
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.SempCall;
@@ -71,5 +72,10 @@ public class VpnCall {
     /** The same of any caller. */
     public static boolean showsPayloads(SecurityContext caller) {
         return List.of(Roles.ADMIN, Roles.BROWSE).stream().anyMatch(caller::isUserInRole);
+    }
+
+    /** The caller of a singleton, for a method whose roles have already authorized the request. */
+    public final Caller management() {
+        return Caller.management(vpn);
     }
 }

@@ -6,7 +6,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.request.QueryParameters;
@@ -32,12 +32,11 @@ import java.util.Set;
  * status means that the message is nowhere, but 504, after which it is to be sent again with its publisher sequence.
  */
 @Path("rest/v1/{vpn}")
-public final class PublishResource {
-    private final BrokerSource source;
+public final class PublishResource extends EngineResource {
     private final InstantSource clock;
 
-    public PublishResource(BrokerSource source, InstantSource clock) {
-        this.source = source;
+    public PublishResource(InstantSource clock) {
+
         this.clock = clock;
     }
 
@@ -51,7 +50,7 @@ public final class PublishResource {
             @Context HttpServletRequest request,
             InputStream body) {
         String topic = DestinationPath.topic(uri);
-        return publish(Callers.vpn(source, vpn, request), () -> TopicName.of(topic), uri, headers, body);
+        return publish(Callers.vpn(routing, vpn, request), () -> TopicName.of(topic), uri, headers, body);
     }
 
     @POST
@@ -64,7 +63,7 @@ public final class PublishResource {
             @Context HttpHeaders headers,
             @Context HttpServletRequest request,
             InputStream body) {
-        return publish(Callers.vpn(source, vpn, request), () -> TopicName.queueTopic(queue), uri, headers, body);
+        return publish(Callers.vpn(routing, vpn, request), () -> TopicName.queueTopic(queue), uri, headers, body);
     }
 
     private Response publish(

@@ -9,8 +9,8 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.management.PushFigures;
 import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.push.QueueBindingAttributes;
-import io.reprise.broker.model.vpn.MessageVpn;
-import java.util.function.Supplier;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,7 +63,7 @@ final class Binding {
     }
 
     /** Binds it if it is not bound, and can be. */
-    void bind(Supplier<MessageVpn> vpn) {
+    void bind(Broker broker, Caller caller) {
         if (bound && !endReason().isEmpty()) {
             lost(endReason());
         }
@@ -72,8 +72,10 @@ final class Binding {
         }
         end();
         try {
-            Flow made = vpn.get()
-                    .bind(new BindRequest(EndpointKind.QUEUE, view.name().name(), clientName));
+            Flow made = broker.redelivery()
+                    .bind(
+                            caller,
+                            new BindRequest(EndpointKind.QUEUE, view.name().name(), clientName));
             flow = made;
             session = made.openSession();
             bound = true;

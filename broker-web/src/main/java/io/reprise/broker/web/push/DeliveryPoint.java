@@ -7,6 +7,7 @@ import io.reprise.broker.model.management.PushFigures;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.work.SerialWork;
 import java.net.InetAddress;
@@ -61,9 +62,12 @@ final class DeliveryPoint {
         return "#rdp/" + plan.name().name();
     }
 
+    private ClientIdentity identity() {
+        return new ClientIdentity(clientName(), ClientIdentity.IN_SERVER, true);
+    }
+
     private MessageVpn vpn() {
-        ClientIdentity self = new ClientIdentity(clientName(), ClientIdentity.IN_SERVER, true);
-        return broker.vpn(plan.vpn(), self).named(clientName());
+        return broker.vpn(plan.vpn(), identity()).named(clientName());
     }
 
     /** Whether it has ended: nothing of it is being posted. */
@@ -130,7 +134,7 @@ final class DeliveryPoint {
         long now = services.clock().millis();
         posts.stream().filter(post -> post.deadlineMillis() <= now).forEach(Post::breakOff);
         if (!retiring) {
-            bindings.forEach(binding -> binding.bind(this::vpn));
+            bindings.forEach(binding -> binding.bind(broker, Caller.client(plan.vpn(), identity())));
             targets.forEach(Target::look);
         }
         if (ended) {

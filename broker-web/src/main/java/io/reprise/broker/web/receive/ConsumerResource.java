@@ -1,7 +1,7 @@
 package io.reprise.broker.web.receive;
 
-import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.security.Roles;
@@ -29,15 +29,9 @@ import java.util.Map;
  * itself.
  */
 @Path("rest/v1/{vpn}/{kind:QUEUE|TOPIC_ENDPOINT}/{endpoint}/consumers")
-public final class ConsumerResource {
+public final class ConsumerResource extends EngineResource {
     /** Answers with messages go to the connection as they are written: what a buffer keeps can't be told from what has arrived. */
     private static final int NO_BUFFER_BYTES = 1;
-
-    private final BrokerSource source;
-
-    public ConsumerResource(BrokerSource source) {
-        this.source = source;
-    }
 
     @POST
     @RolesAllowed({Roles.ADMIN, Roles.CLIENT})
@@ -46,9 +40,9 @@ public final class ConsumerResource {
         HttpConsumers consumers = call.consumers();
         ConsumerKey key = consumers.newKey(call.vpn(), call.kind(), call.endpoint(), call.user());
         String client = key.user() + "@" + call.request().getRemoteAddr();
-        MessageVpn to = Callers.vpn(source, call.vpn(), call.request());
-        HttpConsumer made =
-                consumers.open(key, options, () -> to.bind(options.bindRequest(key.kind(), call.endpoint(), client)));
+        Caller caller = Caller.client(call.vpn(), Callers.of(call.request()));
+        HttpConsumer made = consumers.open(
+                key, options, () -> redelivery.bind(caller, options.bindRequest(key.kind(), call.endpoint(), client)));
         Map<String, Object> answer = new LinkedHashMap<>();
         answer.put("consumerId", key.id());
         answer.put("active", made.isActive());
@@ -102,7 +96,7 @@ public final class ConsumerResource {
         consumer.beginCall();
         try {
             Map<String, Object> outcomes = new LinkedHashMap<>();
-            new SettleWork(source.broker().vpn(call.vpn()), consumer)
+            new SettleWork(routing.connect(Caller.management(call.vpn())), consumer)
                     .run(order)
                     .forEach((token, outcome) -> outcomes.put(token, outcome.text()));
             return json(200, Map.of("settlements", outcomes));

@@ -1,7 +1,9 @@
 package io.reprise.broker.web.security;
 
 import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Routing;
 import io.reprise.broker.web.broker.BrokerSource;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
@@ -28,7 +30,11 @@ public final class Callers {
      * @throws io.reprise.broker.model.error.BrokerException as {@link io.reprise.broker.model.vpn.Broker#vpn(String, ClientIdentity)}
      */
     public static MessageVpn vpn(BrokerSource source, String vpnName, HttpServletRequest request) {
+        return vpn(source.broker().routing(), vpnName, request);
+    }
+
+    public static MessageVpn vpn(Routing routing, String vpnName, HttpServletRequest request) {
         ClientIdentity caller = of(request);
-        return source.broker().vpn(vpnName, caller).named(caller.username() + "@" + caller.address());
+        return routing.connect(Caller.client(vpnName, caller)).named(caller.username() + "@" + caller.address());
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
@@ -25,7 +25,7 @@ class CatalogueOverHttpTest {
     @ParameterizedTest
     @EnumSource(ErrorCode.class)
     void isASempErrorOnThePathsOfManagement(ErrorCode code) {
-        server.spy().intercept(VpnAdministration.class, "createEndpoint", call -> {
+        server.spy().intercept(VpnEndpoints.class, "createEndpoint", call -> {
             throw new BrokerException(code, TEXT);
         });
 

@@ -24,6 +24,7 @@ import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Replay;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import jakarta.json.JsonObject;
@@ -88,7 +89,7 @@ class MonitorAndActionTest {
         // Every field gets a different value, so that a swapped field shows.
         server.spy()
                 .intercept(
-                        Replays.class,
+                        Replay.class,
                         "status",
                         call -> new ReplayStatus(
                                 ReplayState.PENDING_COMPLETE,

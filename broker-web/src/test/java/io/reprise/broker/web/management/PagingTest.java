@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
@@ -114,7 +114,7 @@ class PagingTest {
 
     private int endpointReads() {
         return server.spy()
-                .calls(VpnAdministration.class, "endpoints", "endpointStatistics")
+                .calls(VpnEndpoints.class, "endpoints", "endpointStatistics")
                 .mapToInt(call -> call.result(Object.class) instanceof List<?> page ? page.size() : 1)
                 .sum();
     }

@@ -10,8 +10,9 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
-import io.reprise.broker.model.replay.Replays;
 import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.Replay;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.Call;
 import io.reprise.broker.web.HttpServer;
@@ -59,16 +60,17 @@ class ReplayActionsTest {
                         .toArray(Message[]::new));
     }
 
-    /** The actions that reached the engine, such as {@code start queue q}. */
+    /** The actions that the engine accepted, such as {@code start queue q}. */
     private List<String> done() {
         return engine.actions().stream()
+                .filter(Call::hasReturned)
                 .map(call -> call.name() + " "
                         + call.argument(EndpointKind.class).text() + " " + call.argument(String.class))
                 .toList();
     }
 
     private Stream<ReplayRequest> requests() {
-        return server.spy().calls(Replays.class, "start", "preview").map(call -> call.argument(ReplayRequest.class));
+        return server.spy().calls(Replay.class, "start", "preview").map(call -> call.argument(ReplayRequest.class));
     }
 
     @Test
@@ -229,7 +231,7 @@ class ReplayActionsTest {
         "DATABASE_UNAVAILABLE,             89 NOT_ALLOWED, 503"
     })
     void passesOnWhyTheEngineRefuses(ErrorCode code, String sempError, int status) {
-        server.spy().refuse(Replays.class, "start", code);
+        server.spy().refuse(Replay.class, "start", code);
 
         Answer answer = act("admin", QUEUE + "/startReplay", "{}");
 
@@ -340,7 +342,7 @@ class ReplayActionsTest {
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(engine.actions())
                 .extracting(Call::arguments)
-                .containsExactly(List.of(id, EndpointKind.QUEUE, "a/b"));
+                .containsExactly(List.of(Caller.management("default"), id, EndpointKind.QUEUE, "a/b"));
         assertThat(answer.data().getString("replicationGroupMsgId"))
                 .isEqualTo(engine.id(24).format());
         assertThat(server.vpn().messages(EndpointKind.QUEUE, "a/b").message(24)).isPresent();

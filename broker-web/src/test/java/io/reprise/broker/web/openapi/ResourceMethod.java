@@ -1,12 +1,14 @@
 package io.reprise.broker.web.openapi;
 
 import io.reprise.broker.web.application.RepriseApplication;
+import io.reprise.broker.web.broker.JndiBrokerSource;
 import io.reprise.broker.web.condition.Conditional;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
 import java.io.InputStream;
 import java.lang.reflect.Method;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
 record ResourceMethod(Class<?> resource, Method method, String verb, String path) {
     /** Every one that the application has, in the order of paths and verbs. */
     static List<ResourceMethod> all() {
-        return new RepriseApplication()
+        return new RepriseApplication(new JndiBrokerSource(), InstantSource.system())
                 .getSingletons().stream()
                         .map(Object::getClass)
                         .filter(resource -> resource.isAnnotationPresent(Path.class))

@@ -12,7 +12,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Redelivery;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.settings.AllowedTargets;
@@ -104,7 +104,7 @@ class ConsumerTest {
                 "INVALID_SELECTOR"
             })
     void passesOnWhyItCanNotBind(ErrorCode code) {
-        server.spy().refuse(MessageVpn.class, "bind", code);
+        server.spy().refuse(Redelivery.class, "bind", code);
 
         Answer answer = server.as("client").json("POST", CONSUMERS, "{}");
 

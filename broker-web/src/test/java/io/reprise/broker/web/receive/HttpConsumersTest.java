@@ -13,7 +13,8 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.Redelivery;
 import io.reprise.broker.web.TestEngine;
 import io.reprise.broker.web.TestQueue;
 import io.reprise.broker.web.settings.AllowedTargets;
@@ -39,7 +40,7 @@ class HttpConsumersTest {
     private final TestEngine engine = new TestEngine();
 
     private final TestQueue queue = new TestQueue(engine, "q");
-    private final MessageVpn vpn = engine.observed().vpn("default");
+    private final Redelivery redelivery = engine.observed().redelivery();
     private final List<BrokerException> refusals = new ArrayList<>();
     private Instant now = Instant.ofEpochMilli(1_000_000);
     private Executor executor = Runnable::run;
@@ -48,7 +49,11 @@ class HttpConsumersTest {
 
     private HttpConsumer open() {
         ConsumerKey key = consumers.newKey("default", EndpointKind.QUEUE, "q", "client");
-        return consumers.open(key, OPTIONS, () -> vpn.bind(new BindRequest(EndpointKind.QUEUE, "q", "client")));
+        return consumers.open(
+                key,
+                OPTIONS,
+                () -> redelivery.bind(
+                        Caller.management("default"), new BindRequest(EndpointKind.QUEUE, "q", "client")));
     }
 
     private Receive receive(Consumer<List<Held>> onAnswer) {
@@ -149,7 +154,8 @@ class HttpConsumersTest {
 
         assertThatExceptionOfType(BrokerException.class)
                 .isThrownBy(() -> consumers.open(key, OPTIONS, () -> {
-                    Flow bound = vpn.bind(new BindRequest(EndpointKind.QUEUE, "q", "client"));
+                    Flow bound = redelivery.bind(
+                            Caller.management("default"), new BindRequest(EndpointKind.QUEUE, "q", "client"));
                     consumers.stop();
                     return bound;
                 }));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.application.RepriseApplication;
+import io.reprise.broker.web.broker.JndiBrokerSource;
 import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.HttpMethod;
@@ -12,6 +13,7 @@ import jakarta.ws.rs.Path;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -61,7 +63,7 @@ class AccessTest {
 
     @Test
     void leavesNoResourceMethodWithoutRoles() {
-        new RepriseApplication()
+        new RepriseApplication(new JndiBrokerSource(), InstantSource.system())
                 .getSingletons().stream()
                         .map(Object::getClass)
                         .filter(resource -> resource.isAnnotationPresent(Path.class))

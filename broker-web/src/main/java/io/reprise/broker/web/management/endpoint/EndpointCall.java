@@ -3,8 +3,11 @@ package io.reprise.broker.web.management.endpoint;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.EndpointView;
-import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.vpn.Redelivery;
+import io.reprise.broker.model.vpn.Routing;
 import io.reprise.broker.web.management.VpnCall;
 import jakarta.ws.rs.PathParam;
 import java.util.List;
@@ -37,8 +40,8 @@ public final class EndpointCall extends VpnCall {
     }
 
     /** The endpoint, or NOT_FOUND. */
-    public EndpointView existing(VpnAdministration vpnAdministration) {
-        return vpnAdministration.endpoint(kind(), name).orElseThrow(this::missing);
+    public EndpointView existing(VpnEndpoints endpoints) {
+        return endpoints.endpoint(kind(), name).orElseThrow(this::missing);
     }
 
     BrokerException missing() {
@@ -50,5 +53,11 @@ public final class EndpointCall extends VpnCall {
         List<String> below =
                 api.equals("monitor") ? List.of("subscriptions", "msgs", "txFlows") : List.of("subscriptions");
         return links(below, api, collection().segment(), objectName);
+    }
+
+    /** Returns the messages of the endpoint, or throws NOT_FOUND. */
+    public EndpointMessages messages(Routing routing, Redelivery redelivery) {
+        existing(routing.endpoints(management()));
+        return redelivery.messages(management(), kind(), name);
     }
 }

@@ -4,7 +4,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointView;
-import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.Listing;
 import io.reprise.broker.web.semp.Row;
@@ -17,8 +17,7 @@ import java.util.function.Function;
  *
  * @param toRow may throw NOT_FOUND for an endpoint deleted meanwhile, which is then left out
  */
-public record EndpointListing(
-        VpnAdministration vpn, EndpointKind kind, Columns columns, Function<EndpointView, Row> toRow)
+public record EndpointListing(VpnEndpoints vpn, EndpointKind kind, Columns columns, Function<EndpointView, Row> toRow)
         implements Listing {
     @Override
     public Piece after(String afterName, int limit) {

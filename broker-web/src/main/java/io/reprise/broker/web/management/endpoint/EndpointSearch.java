@@ -1,7 +1,7 @@
 package io.reprise.broker.web.management.endpoint;
 
 import io.reprise.broker.model.management.EndpointView;
-import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.request.QueryParameters;
 import io.reprise.broker.web.semp.Columns;
@@ -30,7 +30,7 @@ record EndpointSearch(EndpointListing all, NavigableMap<String, EndpointView> by
     static Listing open(EndpointListing all, QueryParameters parameters, Problems problems) {
         String search = Objects.requireNonNullElse(parameters.get("search"), "").toLowerCase(Locale.ROOT);
         String sort = Objects.requireNonNullElse(parameters.get("sort"), "name");
-        VpnAdministration vpn = all.vpn();
+        VpnEndpoints vpn = all.vpn();
         return switch (sort) {
             case "name" -> search.isEmpty() ? all : ranked(all, search, view -> 0);
             case "depth" ->

@@ -2,8 +2,8 @@ package io.reprise.broker.web.management.endpoint;
 
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.EndpointView;
-import io.reprise.broker.model.management.VpnAdministration;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.Figures;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.Columns;
@@ -22,20 +22,14 @@ import java.util.Map;
 /** The figures of endpoints: their configuration, {@link EndpointStatistics} under its own names, and their replays. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
-public final class MonitorEndpoints {
+public final class MonitorEndpoints extends EngineResource {
     private static final String COLLECTION = "monitor/msgVpns/{vpn}/{collection:queues|topicEndpoints}";
-
-    private final BrokerSource source;
-
-    public MonitorEndpoints(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam EndpointCall call) {
-        VpnAdministration vpn = source.broker().administration(call.vpn());
+        VpnEndpoints vpn = routing.endpoints(call.management());
         EndpointListing all = new EndpointListing(vpn, call.kind(), columns(call), view -> row(call, vpn, view));
         return ListQuery.answer(
                 call.semp(),
@@ -48,7 +42,7 @@ public final class MonitorEndpoints {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam EndpointCall call) {
         ObjectQuery query = ObjectQuery.read(call.semp(), columns(call));
-        VpnAdministration vpn = source.broker().administration(call.vpn());
+        VpnEndpoints vpn = routing.endpoints(call.management());
         return query.answer(row(call, vpn, call.existing(vpn))).build();
     }
 
@@ -60,10 +54,10 @@ public final class MonitorEndpoints {
         return collection.columns().andFiguresOf(EndpointStatistics.class).andFiguresOf(ReplayFigures.class);
     }
 
-    private static Row row(EndpointCall call, VpnAdministration vpn, EndpointView view) {
+    private Row row(EndpointCall call, VpnEndpoints vpn, EndpointView view) {
         Map<String, Object> attributes = call.collection().attributes(call.vpn(), view);
         Figures.addTo(attributes, vpn.endpointStatistics(view.kind(), view.name()));
-        Figures.addTo(attributes, ReplayFigures.of(vpn.replays().status(view.kind(), view.name())));
+        Figures.addTo(attributes, ReplayFigures.of(replay.status(call.management(), view.kind(), view.name())));
         return new Row(view.name(), attributes, call.links("monitor", view.name()));
     }
 }

@@ -3,11 +3,9 @@ package io.reprise.broker.web.management.message;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.RetryResult;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.ActionBody;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.request.BodyFields;
@@ -32,7 +30,7 @@ import java.util.Set;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
-public final class EndpointActions {
+public final class EndpointActions extends EngineResource {
     private static final String ENDPOINT = "action/msgVpns/{vpn}/{collection:queues|topicEndpoints}/{name}";
     private static final String ALLOWED =
             "startReplay, cancelReplay, copyMsgFromReplayLog, copyMsgFromQueue, retryMsgs, deleteMsgs, deadLetterMsgs, releaseMsgs";
@@ -41,12 +39,6 @@ public final class EndpointActions {
     private static final String MESSAGE = "replicationGroupMsgId";
     private static final String SOURCE_QUEUE = "sourceQueueName";
 
-    private final BrokerSource source;
-
-    public EndpointActions(BrokerSource source) {
-        this.source = source;
-    }
-
     /** Sends dead messages back to where they died; the answer says how many went, and why the others stay. */
     @PUT
     @Path(ENDPOINT + "/retryMsgs")
@@ -54,7 +46,7 @@ public final class EndpointActions {
     public Response retryMsgs(@BeanParam EndpointCall call, InputStream json) {
         String selector = ActionBody.readSelector(call.semp(), json);
         requireQueue(call);
-        RetryResult result = messages(source, call).retry(selector);
+        RetryResult result = call.messages(routing, redelivery).retry(selector);
         Map<String, Object> stayed = new LinkedHashMap<>();
         result.stayed().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
@@ -71,7 +63,8 @@ public final class EndpointActions {
     public Response deleteMsgs(@BeanParam EndpointCall call, InputStream json) {
         String selector = ActionBody.readSelector(call.semp(), json);
         return SempAnswers.done(
-                call.semp(), Map.of("deletedMsgCount", messages(source, call).delete(selector)));
+                call.semp(),
+                Map.of("deletedMsgCount", call.messages(routing, redelivery).delete(selector)));
     }
 
     /** Moves messages that are not in flight to the dead message queue; the answer says how many went. */
@@ -82,7 +75,9 @@ public final class EndpointActions {
         String selector = ActionBody.readSelector(call.semp(), json);
         return SempAnswers.done(
                 call.semp(),
-                Map.of("deadLetteredMsgCount", messages(source, call).deadLetter(selector)));
+                Map.of(
+                        "deadLetteredMsgCount",
+                        call.messages(routing, redelivery).deadLetter(selector)));
     }
 
     /** Has delayed messages offered again now; the answer says how many that were. */
@@ -92,7 +87,8 @@ public final class EndpointActions {
     public Response releaseMsgs(@BeanParam EndpointCall call, InputStream json) {
         ActionBody.requireEmpty(call.semp(), json);
         return SempAnswers.done(
-                call.semp(), Map.of("releasedMsgCount", messages(source, call).releaseDelayed()));
+                call.semp(),
+                Map.of("releasedMsgCount", call.messages(routing, redelivery).releaseDelayed()));
     }
 
     /** Appends a message that a queue has; the answer has the id by which it is listed here. */
@@ -106,7 +102,7 @@ public final class EndpointActions {
         Optional<ReplicationGroupMsgId> message = fields.message(MESSAGE);
         Optional<String> queue = fields.text(SOURCE_QUEUE, "the name of a queue");
         fields.problems().throwIfAny();
-        long msgId = messages(source, call).copyFrom(queue.orElseThrow(), message.orElseThrow());
+        long msgId = call.messages(routing, redelivery).copyFrom(queue.orElseThrow(), message.orElseThrow());
         return SempAnswers.done(call.semp(), Map.of("msgId", msgId));
     }
 
@@ -120,13 +116,6 @@ public final class EndpointActions {
                         "action " + action + " on " + call.subject() + " is not supported in this version; allowed: "
                                 + ALLOWED)
                 : BrokerException.refused(ErrorCode.INVALID_PARAMETER, "action '" + action + "'", "unknown", ALLOWED);
-    }
-
-    /** The messages of the endpoint that the call names. */
-    static EndpointMessages messages(BrokerSource source, EndpointCall call) {
-        VpnAdministration vpn = source.broker().administration(call.vpn());
-        call.existing(vpn);
-        return vpn.messages(call.kind(), call.name());
     }
 
     /** A topic endpoint is nobody's dead message queue. */

@@ -3,7 +3,7 @@ package io.reprise.broker.web.management.message;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.MessageView;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.ActionBody;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.security.Roles;
@@ -29,16 +29,10 @@ import java.util.Set;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
-public final class Messages {
+public final class Messages extends EngineResource {
     private static final String COLLECTION = "msgVpns/{vpn}/{collection:queues|topicEndpoints}/{name}/msgs";
     private static final String MONITOR = "monitor/" + COLLECTION;
     private static final String ACTION = "action/" + COLLECTION + "/{msgId}/{action}";
-
-    private final BrokerSource source;
-
-    public Messages(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @Path(MONITOR)
@@ -51,7 +45,7 @@ public final class Messages {
             } else if (!content.equals("false")) {
                 problems.refuse("parameter content", "'" + content + "'", "true, false");
             }
-            return new MessageListing(EndpointActions.messages(source, call), call, content.equals("true"));
+            return new MessageListing(call.messages(routing, redelivery), call, content.equals("true"));
         });
     }
 
@@ -59,7 +53,7 @@ public final class Messages {
     @Path(MONITOR + "/{msgId}")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam EndpointCall call, @PathParam("msgId") String msgId) {
-        MessageListing listing = new MessageListing(EndpointActions.messages(source, call), call, call.showsPayloads());
+        MessageListing listing = new MessageListing(call.messages(routing, redelivery), call, call.showsPayloads());
         ObjectQuery query = ObjectQuery.read(call.semp(), listing.columns());
         MessageView message = listing.messages()
                 .message(MessageListing.msgId(msgId))
@@ -78,7 +72,7 @@ public final class Messages {
         return Payloads.answer(
                 call,
                 "message " + msgId + " on " + call.subject(),
-                () -> EndpointActions.messages(source, call).content(msgId));
+                () -> call.messages(routing, redelivery).content(msgId));
     }
 
     @PUT
@@ -94,10 +88,10 @@ public final class Messages {
         switch (action) {
             case "retry" -> {
                 EndpointActions.requireQueue(call);
-                EndpointActions.messages(source, call).retryOne(msgId);
+                call.messages(routing, redelivery).retryOne(msgId);
             }
-            case "delete" -> EndpointActions.messages(source, call).deleteOne(msgId);
-            case "release" -> EndpointActions.messages(source, call).releaseOne(msgId);
+            case "delete" -> call.messages(routing, redelivery).deleteOne(msgId);
+            case "release" -> call.messages(routing, redelivery).releaseOne(msgId);
             default ->
                 throw BrokerException.refused(
                         ErrorCode.INVALID_PARAMETER, "action '" + action + "'", "unknown", "retry, delete, release");

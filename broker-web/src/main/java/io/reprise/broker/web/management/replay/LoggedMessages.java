@@ -2,9 +2,10 @@ package io.reprise.broker.web.management.replay;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.management.message.MessageListing;
 import io.reprise.broker.web.management.message.Payloads;
@@ -27,7 +28,7 @@ import java.time.InstantSource;
 /** The messages of a replay log, browsed in both directions from a time or a message (spec 2.1). */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
-public final class LoggedMessages {
+public final class LoggedMessages extends EngineResource {
     private static final String COLLECTION =
             "monitor/msgVpns/{vpn}/" + ReplayLogCall.SEGMENT + "/{name}/" + LoggedMessageRows.SEGMENT;
 
@@ -43,12 +44,12 @@ public final class LoggedMessages {
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam ReplayLogCall call, @Context SecurityContext caller) {
-        VpnAdministration vpn = source.broker().administration(call.vpn());
+        ReplayLogAdministration vpn = replay.logs(call.management());
         call.existing(vpn);
         LoggedMessageRows rows = rows(call, vpn, caller);
         return ListQuery.answer(call.semp(), LoggedMessageListing.PARAMETERS, (parameters, problems) -> {
-            LoggedMessageListing.Order order =
-                    LoggedMessageListing.Order.read(parameters, vpn.vpn().origin(), clock, problems);
+            LoggedMessageListing.Order order = LoggedMessageListing.Order.read(
+                    parameters, source.broker().administration(call.vpn()).vpn().origin(), clock, problems);
             return new LoggedMessageListing(vpn.replayLog(), rows, order);
         });
     }
@@ -58,7 +59,7 @@ public final class LoggedMessages {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(
             @BeanParam ReplayLogCall call, @PathParam("msgId") String text, @Context SecurityContext caller) {
-        VpnAdministration vpn = source.broker().administration(call.vpn());
+        ReplayLogAdministration vpn = replay.logs(call.management());
         call.existing(vpn);
         LoggedMessageRows rows = rows(call, vpn, caller);
         ObjectQuery query = ObjectQuery.read(call.semp(), rows.columns());
@@ -92,12 +93,12 @@ public final class LoggedMessages {
     }
 
     private ReplayLog log(ReplayLogCall call) {
-        VpnAdministration vpn = source.broker().administration(call.vpn());
+        ReplayLogAdministration vpn = replay.logs(call.management());
         call.existing(vpn);
         return vpn.replayLog();
     }
 
-    private static LoggedMessageRows rows(ReplayLogCall call, VpnAdministration vpn, SecurityContext caller) {
+    private static LoggedMessageRows rows(ReplayLogCall call, ReplayLogAdministration vpn, SecurityContext caller) {
         return new LoggedMessageRows(call, vpn.replayLog(), VpnCall.showsPayloads(caller));
     }
 }

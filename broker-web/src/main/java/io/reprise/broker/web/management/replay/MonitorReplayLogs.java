@@ -1,10 +1,11 @@
 package io.reprise.broker.web.management.replay;
 
+import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.management.ReplayLogView;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayLogStatus;
 import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.Columns;
@@ -24,7 +25,7 @@ import java.util.Map;
 /** The figures of a VPN's replay log: what it holds, from when to when, and what came and went (spec 2.1). Times are unix seconds. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
-public final class MonitorReplayLogs {
+public final class MonitorReplayLogs extends EngineResource {
     private static final String COLLECTION = "monitor/msgVpns/{vpn}/" + ReplayLogCall.SEGMENT;
     public static final Columns COLUMNS = ReplayLogCall.columns()
             .and("createdTime", Long.class)
@@ -56,7 +57,7 @@ public final class MonitorReplayLogs {
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam ReplayLogCall call) {
-        VpnAdministration vpn = source.broker().administration(call.vpn());
+        ReplayLogAdministration vpn = replay.logs(call.management());
         return ListQuery.answer(
                 call.semp(),
                 new RowListing(
@@ -71,13 +72,13 @@ public final class MonitorReplayLogs {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam ReplayLogCall call) {
         ObjectQuery query = ObjectQuery.read(call.semp(), COLUMNS);
-        VpnAdministration vpn = source.broker().administration(call.vpn());
+        ReplayLogAdministration vpn = replay.logs(call.management());
         return query.answer(row(call, vpn, call.existing(vpn))).build();
     }
 
-    private static Row row(ReplayLogCall call, VpnAdministration vpn, ReplayLogView view) {
+    private Row row(ReplayLogCall call, ReplayLogAdministration vpn, ReplayLogView view) {
         ReplayLogStatus status = vpn.replayLog().status();
-        long origin = vpn.vpn().origin();
+        long origin = source.broker().administration(call.vpn()).vpn().origin();
         Map<String, Object> attributes = call.attributes(view);
         attributes.put("createdTime", status.createdMillis() / 1_000);
         attributes.put("spoolUsageBytes", status.usageBytes());

@@ -1,14 +1,15 @@
 package io.reprise.broker.web.management.replay;
 
+import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ReplayLogView;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
-import io.reprise.broker.model.replay.Replays;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.request.BodyFields;
+import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.SempAnswers;
 import jakarta.annotation.security.RolesAllowed;
@@ -31,17 +32,16 @@ import java.util.Set;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
-public final class ReplayActions {
+public final class ReplayActions extends EngineResource {
     private static final String ENDPOINT = "action/msgVpns/{vpn}/{collection:queues|topicEndpoints}/{name}";
     private static final String FORCE_COMPLETE = "forceComplete";
     private static final String MESSAGE = "replicationGroupMsgId";
     private static final String SOURCE = "sourceReplayLogName";
 
-    private final BrokerSource source;
     private final InstantSource clock;
 
-    public ReplayActions(BrokerSource source, InstantSource clock) {
-        this.source = source;
+    public ReplayActions(InstantSource clock) {
+
         this.clock = clock;
     }
 
@@ -49,19 +49,23 @@ public final class ReplayActions {
     @PUT
     @Path(ENDPOINT + "/startReplay")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.CLIENT})
-    public Response start(@BeanParam EndpointCall call, @Context HttpServletRequest caller, InputStream json) {
+    public Response start(@BeanParam EndpointCall call, @Context HttpServletRequest request, InputStream json) {
         ReplayOrder order = ReplayOrder.read(call.semp(), json, clock);
-        VpnAdministration vpn = source.broker().administration(call.vpn());
-        ReplayRights.require(source, caller, call, call.existing(vpn));
-        requireLog(vpn, order.logName());
-        ReplayOrder aligned = vpn.replayLogView().map(order::alignedWith).orElse(order);
-        return SempAnswers.done(call.semp(), run(call, vpn.replays(), aligned));
+        boolean operator = request.isUserInRole(Roles.ADMIN) || request.isUserInRole(Roles.OPERATOR);
+        Caller caller = operator ? call.management() : Caller.client(call.vpn(), Callers.of(request));
+        // A client without the permission must not learn the name of the log.
+        routing.connect(caller).requirePermission(call.kind(), call.name(), Permission.CONSUME);
+        ReplayOrder aligned =
+                requireLog(call, order.logName()).map(order::alignedWith).orElse(order);
+        return SempAnswers.done(call.semp(), run(call, caller, aligned));
     }
 
-    private static Map<String, Object> run(EndpointCall call, Replays replays, ReplayOrder order) {
+    private Map<String, Object> run(EndpointCall call, Caller caller, ReplayOrder order) {
         return order.dryRun()
-                ? ReplayAnswers.previewed(order.request(), replays.preview(call.kind(), call.name(), order.request()))
-                : ReplayAnswers.started(order.request(), replays.start(call.kind(), call.name(), order.request()));
+                ? ReplayAnswers.previewed(
+                        order.request(), replay.preview(caller, call.kind(), call.name(), order.request()))
+                : ReplayAnswers.started(
+                        order.request(), replay.start(caller, call.kind(), call.name(), order.request()));
     }
 
     /** Cancels the running replay. {@code forceComplete} is SEMP's: no cancelling here waits for consumers, with or without it. */
@@ -72,7 +76,7 @@ public final class ReplayActions {
         BodyFields fields = BodyFields.read(call.semp().uri(), json, Set.of(FORCE_COMPLETE));
         fields.flag(FORCE_COMPLETE);
         fields.problems().throwIfAny();
-        existing(call).replays().cancel(call.kind(), call.name());
+        replay.cancel(call.management(), call.kind(), call.name());
         return SempAnswers.done(call.semp());
     }
 
@@ -86,27 +90,22 @@ public final class ReplayActions {
         Optional<ReplicationGroupMsgId> message = fields.message(MESSAGE);
         Optional<String> logName = fields.text(SOURCE, "the name of the VPN's replay log");
         fields.problems().throwIfAny();
-        VpnAdministration vpn = existing(call);
-        requireLog(vpn, logName);
-        ReplicationGroupMsgId copy = vpn.replays().copy(message.orElseThrow(), call.kind(), call.name());
+        requireLog(call, logName);
+        ReplicationGroupMsgId copy = replay.copy(call.management(), message.orElseThrow(), call.kind(), call.name());
         return SempAnswers.done(call.semp(), Map.of(MESSAGE, copy.format()));
     }
 
-    private VpnAdministration existing(EndpointCall call) {
-        VpnAdministration vpn = source.broker().administration(call.vpn());
-        call.existing(vpn);
-        return vpn;
-    }
-
     /** A VPN has one log: naming another is a mistake. */
-    private static void requireLog(VpnAdministration vpn, Optional<String> wanted) {
-        String existing = vpn.replayLogView().map(ReplayLogView::name).orElse("");
+    private Optional<ReplayLogView> requireLog(EndpointCall call, Optional<String> wanted) {
+        Optional<ReplayLogView> log = replay.logs(call.management()).replayLogView();
+        String existing = log.map(ReplayLogView::name).orElse("");
         if (wanted.isPresent() && !wanted.get().equals(existing)) {
             throw BrokerException.refused(
                     ErrorCode.NOT_FOUND,
-                    "replay log '" + wanted.get() + "' of VPN '" + vpn.vpnName() + "'",
+                    "replay log '" + wanted.get() + "' of VPN '" + call.vpn() + "'",
                     "does not exist",
                     existing.isEmpty() ? "none, the VPN has no log" : "'" + existing + "', or no name");
         }
+        return log;
     }
 }

@@ -2,10 +2,10 @@ package io.reprise.broker.web.management.replay;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayLog;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.request.BodyFields;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.SempAnswers;
@@ -30,7 +30,7 @@ import java.util.Set;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
-public final class ReplayLogActions {
+public final class ReplayLogActions extends EngineResource {
     private static final String LOG = "action/msgVpns/{vpn}/" + ReplayLogCall.SEGMENT + "/{name}";
     private static final String TRIM = "trimLoggedMsgs";
     private static final String OLDER_THAN = "olderThanTime";
@@ -39,11 +39,10 @@ public final class ReplayLogActions {
     /** A future time empties the log. Beyond clock skew it is a mistake, such as the digits of a date read as Unix seconds. */
     private static final Duration MAX_AHEAD = Duration.ofDays(1);
 
-    private final BrokerSource source;
     private final InstantSource clock;
 
-    public ReplayLogActions(BrokerSource source, InstantSource clock) {
-        this.source = source;
+    public ReplayLogActions(InstantSource clock) {
+
         this.clock = clock;
     }
 
@@ -70,7 +69,7 @@ public final class ReplayLogActions {
                             OLDER_THAN + " and " + BEFORE + " are missing; allowed: one of the two");
         }
         fields.problems().throwIfAny();
-        VpnAdministration vpn = source.broker().administration(call.vpn());
+        ReplayLogAdministration vpn = replay.logs(call.management());
         call.existing(vpn);
         return SempAnswers.done(call.semp(), Map.of("trimmedMsgCount", trim(vpn.replayLog(), olderThan, before)));
     }

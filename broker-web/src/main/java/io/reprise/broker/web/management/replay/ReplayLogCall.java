@@ -2,9 +2,9 @@ package io.reprise.broker.web.management.replay;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.ReplayLogView;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.semp.Columns;
 import jakarta.ws.rs.PathParam;
@@ -33,7 +33,7 @@ public final class ReplayLogCall extends VpnCall {
     }
 
     /** The log, or NOT_FOUND. */
-    ReplayLogView existing(VpnAdministration administration) {
+    ReplayLogView existing(ReplayLogAdministration administration) {
         return administration
                 .replayLogView()
                 .filter(view -> view.name().equals(name))

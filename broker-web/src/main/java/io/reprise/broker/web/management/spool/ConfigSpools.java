@@ -1,6 +1,6 @@
 package io.reprise.broker.web.management.spool;
 
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.json.JsonText;
@@ -36,21 +36,15 @@ import org.jspecify.annotations.Nullable;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
-public final class ConfigSpools {
+public final class ConfigSpools extends EngineResource {
     private static final String COLLECTION = "config/" + SpoolCall.COLLECTION;
     private static final String OBJECT = COLLECTION + "/{name}";
-
-    private final BrokerSource source;
-
-    public ConfigSpools(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam SpoolCall call) {
-        return ListQuery.answer(call.semp(), call.spool(source).list());
+        return ListQuery.answer(call.semp(), call.spool(routing, replay).list());
     }
 
     @GET
@@ -58,7 +52,7 @@ public final class ConfigSpools {
     @Conditional
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam SpoolCall call) {
-        Spool<?> spool = call.spool(source);
+        Spool<?> spool = call.spool(routing, replay);
         ObjectQuery query = ObjectQuery.read(call.semp(), spool.list().columns());
         Spool.Stored<?> stored = call.existing(spool);
         Response unchanged = call.preconditions().unchanged(stored.version());
@@ -69,7 +63,7 @@ public final class ConfigSpools {
     @Path(COLLECTION)
     @RolesAllowed(Roles.ADMIN)
     public Response create(@BeanParam SpoolCall call, InputStream json) {
-        return create(call, call.spool(source), JsonText.readObject(json));
+        return create(call, call.spool(routing, replay), JsonText.readObject(json));
     }
 
     private static <S> Response create(SpoolCall call, Spool<S> spool, Map<String, @Nullable Object> json) {
@@ -87,7 +81,7 @@ public final class ConfigSpools {
     @Conditional
     @RolesAllowed(Roles.ADMIN)
     public Response replace(@BeanParam SpoolCall call, InputStream json) {
-        return write(call, call.spool(source), JsonText.readObject(json), false);
+        return write(call, call.spool(routing, replay), JsonText.readObject(json), false);
     }
 
     @PATCH
@@ -96,7 +90,7 @@ public final class ConfigSpools {
     @Consumes({MediaType.APPLICATION_JSON, "application/merge-patch+json"})
     @RolesAllowed(Roles.ADMIN)
     public Response change(@BeanParam SpoolCall call, InputStream json) {
-        return write(call, call.spool(source), JsonText.readObject(json), true);
+        return write(call, call.spool(routing, replay), JsonText.readObject(json), true);
     }
 
     private static <S> Response write(
@@ -123,7 +117,7 @@ public final class ConfigSpools {
     @Conditional
     @RolesAllowed(Roles.ADMIN)
     public Response delete(@BeanParam SpoolCall call) {
-        Spool<?> spool = call.spool(source);
+        Spool<?> spool = call.spool(routing, replay);
         call.semp().requireNoParameters();
         return NewestVersion.on(() -> {
             long version = call.existing(spool).version();

@@ -3,7 +3,7 @@ package io.reprise.broker.web.management.spool;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.EndpointView;
-import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.management.endpoint.EndpointListing;
@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The configuration of a queue or topic endpoint. */
-record EndpointSpool(EndpointCall call, VpnAdministration vpn) implements Spool<EndpointSettings> {
+record EndpointSpool(EndpointCall call, VpnEndpoints vpn) implements Spool<EndpointSettings> {
     @Override
     public Listing list() {
         return new EndpointListing(vpn, call.kind(), call.collection().columns(), this::row);

@@ -1,9 +1,9 @@
 package io.reprise.broker.web.management.spool;
 
+import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.management.ReplayLogName;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.ReplayLogView;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.web.management.LateRows;
 import io.reprise.broker.web.management.replay.ReplayLogCall;
@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The configuration of the replay log. A VPN has at most one. */
-record ReplayLogSpool(ReplayLogCall call, VpnAdministration vpn) implements Spool<ReplayLogSettings> {
+record ReplayLogSpool(ReplayLogCall call, ReplayLogAdministration vpn) implements Spool<ReplayLogSettings> {
     @Override
     public Listing list() {
         return new LateRows(

@@ -2,8 +2,8 @@ package io.reprise.broker.web.management.spool;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.VpnAdministration;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.model.vpn.Replay;
+import io.reprise.broker.model.vpn.Routing;
 import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.management.ConfigBody;
 import io.reprise.broker.web.management.VpnCall;
@@ -35,9 +35,10 @@ public class SpoolCall extends VpnCall {
         return collection.equals(ReplayLogCall.SEGMENT);
     }
 
-    Spool<?> spool(BrokerSource source) {
-        VpnAdministration vpn = source.broker().administration(vpn());
-        return isLog() ? new ReplayLogSpool(log, vpn) : new EndpointSpool(endpoint, vpn);
+    Spool<?> spool(Routing routing, Replay replay) {
+        return isLog()
+                ? new ReplayLogSpool(log, replay.logs(management()))
+                : new EndpointSpool(endpoint, routing.endpoints(management()));
     }
 
     <S> Spool.Stored<S> existing(Spool<S> spool) {

@@ -3,7 +3,8 @@ package io.reprise.broker.web.management.spool;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.model.vpn.Replay;
+import io.reprise.broker.model.vpn.Routing;
 import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.management.replay.ReplayLogCall;
 import io.reprise.broker.web.semp.Columns;
@@ -23,11 +24,11 @@ public final class SubscriptionCall extends SpoolCall {
     String filter = "";
 
     @Override
-    Spool<?> spool(BrokerSource source) {
+    Spool<?> spool(Routing routing, Replay replay) {
         if (isLog() != segment.equals(ReplayLogCall.FILTERS)) {
             throw new NotFoundException();
         }
-        return super.spool(source);
+        return super.spool(routing, replay);
     }
 
     String filterKind() {

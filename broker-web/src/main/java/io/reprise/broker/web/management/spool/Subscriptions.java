@@ -3,7 +3,7 @@ package io.reprise.broker.web.management.spool;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.management.ConfigBody;
@@ -33,24 +33,18 @@ import java.util.List;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
-public final class Subscriptions {
+public final class Subscriptions extends EngineResource {
     private static final String FILTERS =
             SpoolCall.COLLECTION + "/{name}/{filters:subscriptions|topicFilterSubscriptions}";
     private static final String READ = "{api:config|monitor}/" + FILTERS;
     private static final String WRITE = "config/" + FILTERS;
     private static final String FILTER = "/{filter}";
 
-    private final BrokerSource source;
-
-    public Subscriptions(BrokerSource source) {
-        this.source = source;
-    }
-
     @GET
     @Path(READ)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam SubscriptionCall call, @PathParam("api") String api) {
-        List<TopicFilter> filters = call.existing(call.spool(source)).filters();
+        List<TopicFilter> filters = call.existing(call.spool(routing, replay)).filters();
         return ListQuery.answer(
                 call.semp(), new FilterListing(filters, call.columns(), filter -> call.row(api, filter)));
     }
@@ -61,7 +55,7 @@ public final class Subscriptions {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam SubscriptionCall call, @PathParam("api") String api) {
         ObjectQuery query = ObjectQuery.read(call.semp(), call.columns());
-        TopicFilter filter = call.existingFilter(call.spool(source));
+        TopicFilter filter = call.existingFilter(call.spool(routing, replay));
         Response unchanged = call.preconditions().unchangedUnversioned();
         return unchanged == null ? query.answer(call.row(api, filter)).build() : unchanged;
     }
@@ -70,7 +64,7 @@ public final class Subscriptions {
     @Path(WRITE)
     @RolesAllowed(Roles.ADMIN)
     public Response create(@BeanParam SubscriptionCall call, InputStream json) {
-        Spool<?> spool = call.spool(source);
+        Spool<?> spool = call.spool(routing, replay);
         Problems problems = new Problems();
         ObjectQuery query = ObjectQuery.read(call.semp(), call.columns(), problems);
         ConfigBody body = call.body(JsonText.readObject(json), problems);
@@ -87,7 +81,7 @@ public final class Subscriptions {
     @Conditional
     @RolesAllowed(Roles.ADMIN)
     public Response createIfAbsent(@BeanParam SubscriptionCall call, InputStream json) {
-        Spool<?> spool = call.spool(source);
+        Spool<?> spool = call.spool(routing, replay);
         Problems problems = new Problems();
         ObjectQuery query = ObjectQuery.read(call.semp(), call.columns(), problems);
         call.body(JsonText.readObject(json), problems)
@@ -114,7 +108,7 @@ public final class Subscriptions {
     public Response change(@BeanParam SubscriptionCall call) {
         throw new BrokerException(
                 ErrorCode.NOT_ALLOWED,
-                call.filterKind() + " '" + call.existingFilter(call.spool(source))
+                call.filterKind() + " '" + call.existingFilter(call.spool(routing, replay))
                         + "': has no attribute to change; allowed: DELETE it and POST another");
     }
 
@@ -123,7 +117,7 @@ public final class Subscriptions {
     @Conditional
     @RolesAllowed(Roles.ADMIN)
     public Response delete(@BeanParam SubscriptionCall call) {
-        Spool<?> spool = call.spool(source);
+        Spool<?> spool = call.spool(routing, replay);
         call.semp().requireNoParameters();
         TopicFilter filter = call.existingFilter(spool);
         call.preconditions().requireUnversioned();

@@ -4,7 +4,9 @@ import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnStatistics;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.Figures;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.security.Roles;
@@ -30,7 +32,7 @@ import java.util.Map;
 /** The figures of VPNs: {@link VpnStatistics} and {@link LiveStatistics} under their own names, and how many replays there are. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
-public final class MonitorVpns {
+public final class MonitorVpns extends EngineResource {
     public static final Columns COLUMNS = Columns.none()
             .and(VpnCall.VPN_NAME, String.class)
             .andFiguresOf(VpnStatistics.class)
@@ -78,12 +80,12 @@ public final class MonitorVpns {
         return query.answer(row(call, source.broker(), vpn)).build();
     }
 
-    private static Row row(SempCall call, Broker broker, String name) {
+    private Row row(SempCall call, Broker broker, String name) {
         VpnAdministration vpn = broker.administration(name);
         Map<String, Object> attributes = new LinkedHashMap<>();
         attributes.put(VpnCall.VPN_NAME, vpn.vpnName());
         Figures.addTo(attributes, vpn.statistics());
-        Figures.addTo(attributes, ReplayCounts.of(vpn.replays().counts()));
+        Figures.addTo(attributes, ReplayCounts.of(replay.counts(Caller.management(name))));
         Figures.addTo(attributes, broker.vpn(name).live().statistics());
         return new Row(vpn.vpnName(), attributes, call.links(COLLECTIONS, "monitor", "msgVpns", vpn.vpnName()));
     }

@@ -1,0 +1,43 @@
+package io.reprise.broker.web.broker;
+
+import io.reprise.broker.model.vpn.Redelivery;
+import io.reprise.broker.model.vpn.Replay;
+import io.reprise.broker.model.vpn.Routing;
+import jakarta.ejb.EJB;
+import jakarta.ejb.EJBException;
+import jakarta.ejb.NoSuchEJBException;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.CDI;
+import jakarta.enterprise.inject.spi.InjectionTarget;
+import java.util.Collection;
+
+/** The base of the JAX-RS resources that call the engine's singletons. */
+@SuppressWarnings("NullAway.Init") // injected by the container
+public class EngineResource {
+    @EJB(lookup = Routing.JNDI_NAME)
+    protected Routing routing;
+
+    @EJB(lookup = Replay.JNDI_NAME)
+    protected Replay replay;
+
+    @EJB(lookup = Redelivery.JNDI_NAME)
+    protected Redelivery redelivery;
+
+    /** Has the container inject resources that the application constructed itself. */
+    public static void inject(Collection<Object> resources) {
+        BeanManager beans = CDI.current().getBeanManager();
+        InjectionTarget<EngineResource> target = beans.getInjectionTargetFactory(
+                        beans.createAnnotatedType(EngineResource.class))
+                .createInjectionTarget(null);
+        for (Object each : resources) {
+            if (each instanceof EngineResource resource) {
+                target.inject(resource, beans.createCreationalContext(null));
+            }
+        }
+    }
+
+    /** Whether the container refused a call because a singleton has stopped or failed to start. */
+    public static boolean isUnavailable(Throwable failure) {
+        return failure instanceof NoSuchEJBException || (failure instanceof EJBException && failure.getCause() == null);
+    }
+}
