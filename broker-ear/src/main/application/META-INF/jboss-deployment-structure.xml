@@ -24,7 +24,7 @@
       <module name="org.jboss.xnio"/>
       <!-- Asks the application's security domain about users of beans (SecurityDomainCredentials). -->
       <module name="org.wildfly.security.elytron"/>
-      <!-- Finds the credential store for webhooks (ElytronSecrets). -->
+      <!-- Finds the credential store and the HTTP host (ServerServices). -->
       <module name="org.jboss.msc"/>
     </dependencies>
   </sub-deployment>

@@ -21,6 +21,10 @@
     <param-value>true</param-value>
   </context-param>
 
+  <listener>
+    <listener-class>io.reprise.broker.web.undertow.SempRoot</listener-class>
+  </listener>
+
   <!-- Live streams (spec 3.4): their servlet and WebSocket, on the server's executors. -->
   <listener>
     <listener-class>io.reprise.broker.web.live.LiveStreams</listener-class>

@@ -43,6 +43,7 @@ class ArchitectureTest {
                     "jakarta.servlet..",
                     "io.undertow..",
                     "org.xnio",
+                    "org.jboss.msc.service",
                     "jakarta.websocket..",
                     "jakarta.annotation",
                     "jakarta.json..",

@@ -90,4 +90,9 @@ public final class HttpCalls {
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
     }
+
+    /** The same user at the server's root. */
+    public HttpCalls atServerRoot() {
+        return new HttpCalls(root.resolve("/"), user);
+    }
 }

@@ -9,6 +9,7 @@ import io.reprise.broker.web.error.ErrorPageServlet;
 import io.reprise.broker.web.live.LiveStreams;
 import io.reprise.broker.web.receive.Receiving;
 import io.reprise.broker.web.settings.WebSettings;
+import io.reprise.broker.web.undertow.SempRootHandler;
 import io.undertow.Handlers;
 import io.undertow.Undertow;
 import io.undertow.UndertowOptions;
@@ -80,6 +81,7 @@ final class WebDeployment implements AutoCloseable {
         deployment = Servlets.newContainer().addDeployment(application(executor));
         deployment.deploy();
         paths.addPrefixPath("/reprise", deployment.start());
+        paths.addPrefixPath(SempRootHandler.PATH, new SempRootHandler(deployment.getDeployment()));
     }
 
     /** Sets the engine behind the application; null for none. */

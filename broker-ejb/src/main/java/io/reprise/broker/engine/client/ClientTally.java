@@ -80,7 +80,7 @@ public final class ClientTally {
         isActive();
     }
 
-    /** Direct ones were stored for endpoints or the replay log. */
+    /** Direct ones were stored for endpoints. */
     public void promoted(int messages) {
         promoted.add(messages);
     }

@@ -76,7 +76,11 @@ public final class ParkedPublishes {
     /** Has an operation wait from now on; or on, if it was tried in vain. It is refused if too much waits. */
     public void park(Operation operation, List<EncodedMessage> messages) {
         if (bytes + operation.entryBytes() > maxBytes) {
-            refuse(operation, messages.size(), "and more than " + maxBytes + " B wait for room");
+            refuse(
+                    operation,
+                    ErrorCode.REPLAY_LOG_QUOTA_EXCEEDED,
+                    messages.size(),
+                    "and more than " + maxBytes + " B wait for room");
             return;
         }
         operation.waitAtMost(waitNanos);
@@ -133,7 +137,11 @@ public final class ParkedPublishes {
             Parked next = all.next();
             if (next.messages() > 0 && next.operation().waitsForNanos(nowNanos) <= 0) {
                 leave(next, all);
-                refuse(next.operation(), next.messages(), "within replayLogWait, " + waitNanos / 1_000_000 + " ms");
+                refuse(
+                        next.operation(),
+                        ErrorCode.REPLAY_LOG_QUOTA_EXCEEDED,
+                        next.messages(),
+                        "within replayLogWait, " + waitNanos / 1_000_000 + " ms");
             } else if (Collections.disjoint(before, next.behind()) && isToBeTried(next, taken)) {
                 leave(next, all);
                 taken += next.logBytes();
@@ -174,9 +182,9 @@ public final class ParkedPublishes {
     }
 
     /** A unit is more than the log may ever hold, or has waited in vain. */
-    public void refuse(Operation operation, int messages, String why) {
+    public void refuse(Operation operation, ErrorCode code, int messages, String why) {
         Rejected outcome = new Rejected(
-                ErrorCode.REPLAY_LOG_QUOTA_EXCEEDED,
+                code,
                 "not stored: no room in the replay log for " + messages + (messages == 1 ? " message, " : " messages, ")
                         + why);
         refusedOverQuota(messages);

@@ -1,10 +1,12 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.traffic.Traffic;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.Statistic;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,17 +18,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class BoundFlows {
     private final List<EngineFlow> flows = new ArrayList<>();
+    private final Traffic traffic;
     private long lastId;
     private @Nullable ErrorCode ended;
     private String endReason = "";
 
+    BoundFlows(Traffic traffic) {
+        this.traffic = traffic;
+    }
+
     /** Binds one; refused if the endpoint is gone, switched off or has as many as it may. */
     void add(EngineFlow flow, EndpointConfig config, Instant now) {
+        traffic.binds().add(now.toEpochMilli(), 0);
         ErrorCode over = ended;
         if (over != null) {
             throw new BrokerException(over, "bind to " + config.label() + ": " + endReason);
         }
         if (!config.settings().egressEnabled()) {
+            traffic.add(Statistic.DISABLED_BIND_FAILURE_COUNT, 1);
             throw BrokerException.refused(
                     ErrorCode.EGRESS_DISABLED,
                     "bind to " + config.label(),
@@ -35,6 +44,7 @@ final class BoundFlows {
         }
         int max = config.settings().maxBindCount();
         if (flows.size() >= max) {
+            traffic.add(Statistic.MAX_BIND_COUNT_EXCEEDED_BIND_FAILURE_COUNT, 1);
             throw BrokerException.refused(
                     ErrorCode.MAX_BIND_COUNT_REACHED,
                     "bind to " + config.label(),
@@ -42,6 +52,7 @@ final class BoundFlows {
                     "maxBindCount=" + max);
         }
         flows.add(flow);
+        traffic.add(Statistic.BIND_SUCCESS_COUNT, 1);
         flow.bound(++lastId, now);
     }
 

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.engine.traffic.Traffic;
 import io.reprise.broker.model.endpoint.AccessType;
 import java.util.List;
 import java.util.Objects;
@@ -16,7 +17,8 @@ final class DispatchMonitor {
     private final DispatchContext context;
     private final Partitions partitions = new Partitions();
     private final DeliveryHorizon horizon = new DeliveryHorizon();
-    private final BoundFlows flows = new BoundFlows();
+    private final Traffic traffic = new Traffic();
+    private final BoundFlows flows = new BoundFlows(traffic);
     private final WaitingSessions waiting = new WaitingSessions();
     private final DispatchCounters counters = new DispatchCounters();
     private MessagePlaces places;
@@ -28,6 +30,10 @@ final class DispatchMonitor {
         this.config = config;
         this.places = new MessagePlaces(partitions, config.label());
         deal();
+    }
+
+    Traffic traffic() {
+        return traffic;
     }
 
     DispatchContext context() {

@@ -6,10 +6,12 @@ import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.EndpointFigures;
+import io.reprise.broker.engine.traffic.Traffic;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.FlowView;
+import io.reprise.broker.model.management.Statistic;
 import io.reprise.broker.model.message.Message;
 import java.util.List;
 import java.util.Optional;
@@ -207,6 +209,10 @@ public final class EndpointDispatch {
 
     // ---- figures ----
 
+    public Traffic traffic() {
+        return monitor.traffic();
+    }
+
     /** Its live figures. */
     public DispatchFigures figures() {
         synchronized (monitor) {
@@ -254,7 +260,8 @@ public final class EndpointDispatch {
     }
 
     /** A message was refused here: to its publisher, or silently. */
-    public void refused(boolean toSender) {
+    public void refused(ErrorCode cause, boolean toSender) {
+        traffic().refused(cause);
         synchronized (monitor) {
             if (toSender) {
                 monitor.counters().rejected++;
@@ -272,6 +279,7 @@ public final class EndpointDispatch {
     /** An entry changed what it holds. */
     void durable(EndpointFigures now) {
         durable = now;
+        traffic().raise(Statistic.MSG_SPOOL_PEAK_USAGE, now.sizeBytes());
     }
 
     /** Whether its oldest messages go where there is no room; any thread. */

@@ -182,8 +182,10 @@ final class HandOver {
             session.flow().presented(again);
         }
         SettlementSink sink = monitor.context().sink();
+        long nowMillis = monitor.context().clock().millis();
+        monitor.traffic().sent().add(nowMillis, delivery.ref().sizeBytes());
         if (first) {
-            sink.delivered(monitor.context().clock().millis() - delivery.spooledTimeMillis());
+            sink.delivered(nowMillis - delivery.spooledTimeMillis());
         }
         if (!delivery.isMarked() && !delivery.wasSent()) {
             sink.presented(delivery);

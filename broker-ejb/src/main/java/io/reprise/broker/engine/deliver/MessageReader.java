@@ -39,6 +39,13 @@ public final class MessageReader {
         this.uploads = new UploadBlocks(store, cacheBytes / 4);
     }
 
+    /** Returns a message's slot if that needs no database access. */
+    @Nullable
+    MessageSlot cachedSlot(long msgId) {
+        LoadedEntry entry = cache.get(index.find(msgId).commitNo());
+        return entry == null ? null : entry.slot(msgId);
+    }
+
     /** An entry was just committed: its readers are about to come. */
     public void committed(long commitNo, LoadedEntry entry) {
         cache.put(commitNo, entry);

@@ -20,7 +20,10 @@ import io.reprise.broker.engine.state.BranchState;
 import io.reprise.broker.engine.state.EndpointFigures;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.engine.traffic.Meter;
+import io.reprise.broker.engine.traffic.Traffic;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.Statistic;
 import io.reprise.broker.model.replay.ReplayFailure;
 import java.time.Duration;
 import java.util.HashSet;
@@ -45,8 +48,35 @@ public final class VpnDispatch {
     /** Told of endpoints over their quota. */
     private volatile LongConsumer overflow = endpointId -> {};
 
+    private final Traffic traffic = new Traffic();
+    private final ArrivalTimes arrivalTimes;
+
+    /** What deleted endpoints have delivered; guarded by {@link #gone}. */
+    private Meter.Reading sentByDeleted = Meter.Reading.NONE;
+
     public VpnDispatch(DispatchContext context) {
         this.context = context;
+        this.arrivalTimes = new ArrivalTimes(context.reader()::cachedSlot, context.reader()::slot);
+    }
+
+    /** The guaranteed messages that the VPN has received. */
+    public Traffic traffic() {
+        return traffic;
+    }
+
+    public ArrivalTimes arrivalTimes() {
+        return arrivalTimes;
+    }
+
+    /** The deliveries of all endpoints. Deleted ones count in the total only. */
+    public Meter.Reading sent(long nowMillis) {
+        Meter.Reading deleted;
+        synchronized (gone) {
+            deleted = sentByDeleted;
+        }
+        return endpoints.values().stream()
+                .map(endpoint -> endpoint.traffic().sent().read(nowMillis))
+                .reduce(deleted, Meter.Reading::plus);
     }
 
     /** Puts in an endpoint as recovered. Before anyone is served. */
@@ -115,7 +145,9 @@ public final class VpnDispatch {
         if (dispatch != null) {
             synchronized (gone) {
                 gone.add(dispatch.figures().counters());
+                sentByDeleted = sentByDeleted.plus(dispatch.traffic().sent().readTotal());
             }
+            arrivalTimes.forget(config.id());
             dispatch.end(ErrorCode.ENDPOINT_DELETED, config.label() + " was deleted");
         }
     }
@@ -196,10 +228,16 @@ public final class VpnDispatch {
 
     private void feed(EntryHead head, VpnState state) {
         Set<FirstWait> waits = firstWaits(head);
+        long nowMillis = head.lastTimeMillis();
         for (MessageSlot slot : head.messages()) {
+            if (slot.alias() == null && !slot.direct()) {
+                traffic.received().add(nowMillis, slot.sizeBytes());
+            }
             for (Placement placement : slot.placements()) {
                 EndpointDispatch dispatch = endpoints.get(placement.endpointId());
                 if (dispatch != null) {
+                    dispatch.traffic().received().add(nowMillis, slot.sizeBytes());
+                    dispatch.traffic().raise(Statistic.LAST_SPOOLED_MSG_ID, slot.msgId());
                     boolean isToWait =
                             !waits.isEmpty() && waits.contains(new FirstWait(placement.endpointId(), slot.msgId()));
                     dispatch.feed().placed(placement.lane(), slot.msgId(), isToWait);
@@ -304,6 +342,11 @@ public final class VpnDispatch {
             return;
         }
         for (long msgId : removed.msgIds()) {
+            if (removed.reason() == Effect.Removal.ACKNOWLEDGED) {
+                dispatch.traffic().raise(Statistic.HIGHEST_ACKED_MSG_ID, msgId);
+            } else if (removed.reason() == Effect.Removal.PURGED) {
+                dispatch.traffic().add(Statistic.DELETED_MSG_COUNT, 1);
+            }
             dispatch.feed().removed(msgId, removed.reason());
         }
         if (dispatch.backlogs().copies() == removed.generation()) {

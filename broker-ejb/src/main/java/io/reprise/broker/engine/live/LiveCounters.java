@@ -1,12 +1,13 @@
 package io.reprise.broker.engine.live;
 
+import io.reprise.broker.engine.traffic.Meter;
 import java.util.concurrent.atomic.LongAdder;
 
 /** What the live side counts. Thread-safe. */
 final class LiveCounters {
-    final LongAdder direct = new LongAdder();
+    final Meter direct = new Meter();
     final LongAdder demoted = new LongAdder();
-    final LongAdder delivered = new LongAdder();
+    final Meter delivered = new Meter();
     final LongAdder directDiscards = new LongAdder();
     final LongAdder intakeDiscards = new LongAdder();
     final LongAdder slowEnded = new LongAdder();

@@ -108,7 +108,7 @@ final class LiveReading {
     }
 
     private Received received(LiveMessageType type, LiveMessage message, long discardedBefore, OptionalLong covers) {
-        counters.delivered.increment();
+        counters.delivered.add(parts.clock().millis(), message.message().sizeBytes());
         return new Received(type, message, discardedBefore, covers);
     }
 }

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.engine.traffic.Meter;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveEvent;
@@ -174,7 +175,7 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
             // What has no stored form is refused here: later nobody could be told.
             MessageCodec.encode(direct);
         }
-        counters.direct.increment();
+        counters.direct.add(parts.clock().millis(), direct.sizeBytes());
         client.direct();
         if (!direct.topic().isQueueTopic()
                 && !parts.store().follow(direct, () -> hand(direct), counters.intakeDiscards::increment)) {
@@ -186,6 +187,16 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
     private void hand(Message direct) {
         inbox.direct(direct, parts.clock().millis());
         loop.wake();
+    }
+
+    /** Direct messages published. */
+    public Meter received() {
+        return counters.direct;
+    }
+
+    /** Messages handed to live subscribers. */
+    public Meter sent() {
+        return counters.delivered;
     }
 
     private void requireServed() {

@@ -64,6 +64,17 @@ public final class EngineMetrics {
                 .register(registry);
     }
 
+    /** Registers the per-endpoint metrics. */
+    public void endpointsFrom(Source<EndpointSeries> source) {
+        Source<EndpointSeries> look = once(source);
+        EndpointSeries.register(registry, look);
+        gauge(
+                look,
+                "reprise_endpoints_omitted",
+                "Durable endpoints beyond the limit of per-endpoint series.",
+                EndpointSeries::omitted);
+    }
+
     /** Registers how much InnoDB has still to purge; asked at each scrape. */
     public void databaseHistory(LongSupplier length) {
         GaugeWithCallback.builder()

@@ -27,12 +27,12 @@ final class LiveFigures {
         metrics.counter(
                 source,
                 "reprise_messages_promoted_total",
-                "Direct messages stored for endpoints or the replay log.",
+                "Direct messages stored for endpoints.",
                 LiveStatistics::promotedMsgs);
         metrics.counter(
                 source,
                 "reprise_promotion_discarded_messages_total",
-                "Direct messages not stored for endpoints or the replay log because of insufficient capacity.",
+                "Direct messages not stored for endpoints because of insufficient capacity.",
                 LiveStatistics::promotionDiscards);
         metrics.counter(
                 source,

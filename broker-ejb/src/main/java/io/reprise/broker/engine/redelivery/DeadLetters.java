@@ -6,7 +6,9 @@ import io.reprise.broker.engine.commit.LastValue;
 import io.reprise.broker.engine.commit.Overflow;
 import io.reprise.broker.engine.commit.PartitionKey;
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.RecentFailures;
+import io.reprise.broker.engine.deliver.VpnDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;
@@ -15,6 +17,7 @@ import io.reprise.broker.engine.log.Death;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.engine.traffic.Traffic;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
@@ -31,10 +34,12 @@ final class DeadLetters {
 
     private final EndpointDirectory directory;
     private final Overflow overflow;
+    private final VpnDispatch dispatch;
 
     DeadLetters(VpnCore core) {
         this.directory = core.directory();
         this.overflow = core.overflow();
+        this.dispatch = core.dispatch();
     }
 
     /**
@@ -54,12 +59,15 @@ final class DeadLetters {
             if (reason == DeathReason.ADMIN) {
                 return false;
             }
+            count(on, reason, Traffic.Disposal.DELETED);
             draft.remove(ref, removal(reason));
             return true;
         }
         if (target == null || target.id() == on.id() || refusal(target, slot, draft) != null) {
+            count(on, reason, Traffic.Disposal.MOVE_FAILED);
             return false;
         }
+        count(on, reason, Traffic.Disposal.MOVED);
         Death before = slot.alias() == null ? null : slot.alias().first();
         Death first = before == null ? new Death(reason, on.name(), draft.nowMillis(), deliveries) : before;
         Alias alias = new Alias(slot.rootMsgId(), true, on.id(), on.name(), first, failures.of(slot, deliveries));
@@ -166,5 +174,12 @@ final class DeadLetters {
             case ADMIN -> Removal.PURGED;
             case REJECTED -> Removal.REJECTED;
         };
+    }
+
+    private void count(EndpointConfig on, DeathReason reason, Traffic.Disposal disposal) {
+        EndpointDispatch endpoint = dispatch.endpoint(on.id());
+        if (endpoint != null) {
+            endpoint.traffic().disposed(reason, disposal);
+        }
     }
 }

@@ -114,7 +114,7 @@ final class Acceptance {
             return Plan.AWAY;
         }
         boolean isAttracted = only instanceof Planned.Accepted accepted
-                && (accepted.logged() || !accepted.placements().isEmpty());
+                && !accepted.placements().isEmpty();
         if (!isAttracted) {
             promote.settle(Outcomes.DONE);
             return Plan.AWAY;
@@ -126,7 +126,11 @@ final class Acceptance {
         return switch (noRoom.verdict()) {
             case IN_THE_NEXT_ENTRY -> Plan.LATER;
             case NEVER -> {
-                parked.refuse(operation, messages.size(), noRoom.unitBytes() + " B: more than its quota");
+                parked.refuse(
+                        operation,
+                        ErrorCode.MESSAGE_TOO_BIG,
+                        messages.size(),
+                        noRoom.unitBytes() + " B: more than its quota");
                 yield Plan.AWAY;
             }
             case NOT_NOW, FITS -> {

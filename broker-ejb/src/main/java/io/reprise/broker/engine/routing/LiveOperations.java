@@ -44,8 +44,7 @@ final class LiveOperations implements LiveStore {
 
     @Override
     public void promote(Message direct, ClientTally client) {
-        if (core.directory().replayLog() == null
-                && core.routing().match(direct.topic()).isEmpty()) {
+        if (core.routing().match(direct.topic()).isEmpty()) {
             return;
         }
         boolean waits = core.directory().vpn().settings().promotionPolicy() == PromotionPolicy.BACKPRESSURE;

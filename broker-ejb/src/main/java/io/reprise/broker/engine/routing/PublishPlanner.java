@@ -88,7 +88,7 @@ final class PublishPlanner {
         if (room != Verdict.FITS) {
             return List.of(new Planned.NoRoom(room, own.loggedBytes));
         }
-        own.skipped.forEach(endpoint -> endpoint.refused(false));
+        own.skipped.forEach(Runnable::run);
         return planned;
     }
 
@@ -103,7 +103,7 @@ final class PublishPlanner {
         /** Bytes in the replay log. */
         long loggedBytes;
         /** Endpoints that refused silently: counted only if the unit as a whole is not refused. */
-        final List<EndpointDispatch> skipped = new ArrayList<>(0);
+        final List<Runnable> skipped = new ArrayList<>(0);
 
         Own(String username) {
             this.username = username;
@@ -167,7 +167,8 @@ final class PublishPlanner {
         if (publisher != null) {
             own.accept(publisher);
         }
-        boolean logged = log.takes(message.topic());
+        // A direct message is logged only if an endpoint promoted it.
+        boolean logged = (hearsOfIt || !placements.isEmpty()) && log.takes(message.topic());
         own.loggedBytes += logged ? encoded.sizeBytes() : 0;
         return new Planned.Accepted(encoded, placements, expirationMillis, publisher, logged);
     }
@@ -267,9 +268,9 @@ final class PublishPlanner {
     private @Nullable Planned refused(long target, Refusal refusal, Own own) {
         EndpointDispatch counted = dispatch.endpoint(target);
         if (counted != null && refusal.toSender()) {
-            counted.refused(true);
+            counted.refused(refusal.code(), true);
         } else if (counted != null) {
-            own.skipped.add(counted);
+            own.skipped.add(() -> counted.refused(refusal.code(), false));
         }
         return refusal.toSender() ? new Planned.Refused(refusal.rejected()) : null;
     }

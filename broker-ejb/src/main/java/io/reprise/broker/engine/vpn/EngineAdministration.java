@@ -8,6 +8,7 @@ import io.reprise.broker.engine.deliver.DispatchTotals;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.metrics.EngineTraffic;
 import io.reprise.broker.engine.metrics.ReplayLogFigures;
 import io.reprise.broker.engine.repair.DamagedVpn;
 import io.reprise.broker.engine.replay.CallerReplays;
@@ -30,6 +31,7 @@ import io.reprise.broker.model.management.Transactions;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnStatistics;
+import io.reprise.broker.model.management.VpnTraffic;
 import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.replay.ReplayLog;
@@ -97,6 +99,11 @@ final class EngineAdministration extends EngineEndpoints implements VpnAdministr
         }
         life.tenure(); // throws if the VPN is down for another reason
         return LogDamage.NONE;
+    }
+
+    @Override
+    public VpnTraffic traffic() {
+        return new EngineTraffic(life.tenure());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.vpn;
 import io.reprise.broker.engine.duty.SteadyDuty;
 import io.reprise.broker.engine.endpoint.VpnConfig;
 import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.metrics.EndpointSeries;
 import io.reprise.broker.engine.metrics.EngineMetrics;
 import io.reprise.broker.engine.redelivery.RedeliveryService;
 import io.reprise.broker.engine.replay.ReplayService;
@@ -42,6 +43,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
@@ -106,6 +108,9 @@ public final class EngineBroker implements Broker {
         metrics.rejectionsFrom(each -> vpns.lives()
                 .forEach(life -> each.accept(life.vpn(), life.counters().rejections())));
         metrics.listenersFrom(shared(WireRegistry.class, WireRegistry::new));
+        metrics.endpointsFrom(each -> vpns.lives()
+                .forEach(life -> Optional.ofNullable(life.tenureOrNull())
+                        .ifPresent(epoch -> each.accept(life.vpn(), EndpointSeries.of(epoch)))));
         metrics.databaseHistory(history::length);
         metrics.replayLogsFrom(each -> vpns.lives()
                 .forEach(life -> administration(life)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.commit.CommitListener;
 import io.reprise.broker.model.documentation.CheckedInDocument;
 import io.reprise.broker.model.documentation.MarkdownTable;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.management.Alarms;
@@ -37,6 +38,9 @@ class MetricsDocumentTest {
                 "default",
                 new ReplayLogFigures(new ReplayLogStatus(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0), 1_000_000)));
         metrics.rejectionsFrom(each -> each.accept("default", Map.of(ErrorCode.BACK_PRESSURE, 2L)));
+        metrics.endpointsFrom(each -> each.accept(
+                "default",
+                new EndpointSeries(List.of(new EndpointSeries.Sample(EndpointKind.QUEUE, "q", 0, 0, 0, 0, 0)), 0)));
         metrics.databaseHistory(() -> 7);
         metrics.listenersFrom(new WireRegistry());
         metrics.pushesFrom(each -> each.accept("default", List.of(new PushFigures().now())));
@@ -74,7 +78,7 @@ class MetricsDocumentTest {
 
                         Generated from the engine's registry; do not edit. `/reprise/metrics` serves these in Prometheus
                         text format, in base units. All except the database metrics have the label `vpn`. Alarms, events
-                        and rejections are also labelled by name. There are no topic or queue labels. See also
+                        and rejections are also labelled by name. `reprise_endpoint_*` has `kind` and `endpoint`. See also
                         [Monitoring](monitoring.md).
 
                         """ + table);

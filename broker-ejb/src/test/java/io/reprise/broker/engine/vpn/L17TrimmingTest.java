@@ -145,8 +145,8 @@ class L17TrimmingTest {
         log().create(1);
         publish(500_000).orThrow();
 
-        assertOverQuota(publish(1_000_001));
-        assertOverQuota(broker.vpn.commit(new WorkUnit().publish(sized(600_000)).publish(sized(600_000))));
+        assertTooBig(publish(1_000_001));
+        assertTooBig(broker.vpn.commit(new WorkUnit().publish(sized(600_000)).publish(sized(600_000))));
 
         broker.awaitCommitter();
         assertThat(broker.life.counters().overQuota()).isEqualTo(3);
@@ -312,5 +312,11 @@ class L17TrimmingTest {
         broker.close();
 
         assertThat(waiting.get(10, TimeUnit.SECONDS)).isInstanceOf(Rejected.class);
+    }
+
+    private static void assertTooBig(CommitOutcome outcome) {
+        assertThat(outcome)
+                .isInstanceOfSatisfying(
+                        Rejected.class, rejected -> assertThat(rejected.code()).isEqualTo(ErrorCode.MESSAGE_TOO_BIG));
     }
 }

@@ -3,11 +3,12 @@ package io.reprise.broker.model.access;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
+import io.reprise.broker.model.settings.SempDefaults;
 
 /** Every setting of an ACL profile (spec 5.4); {@code docs/object-settings.md} comes from here. */
 public final class AclProfileAttributes {
     /** All of them. */
-    public static final AttributeList ALL = new AttributeList("ACL profile");
+    public static final AttributeList ALL = SempDefaults.listFor("ACL profile");
 
     public static final Attribute<DefaultAction> CONNECT = action(
             "clientConnectDefaultAction",

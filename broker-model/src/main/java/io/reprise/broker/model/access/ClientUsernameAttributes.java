@@ -3,11 +3,12 @@ package io.reprise.broker.model.access;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
+import io.reprise.broker.model.settings.SempDefaults;
 
 /** Every setting of a client username (spec 5.4); {@code docs/object-settings.md} comes from here. */
 public final class ClientUsernameAttributes {
     /** All of them. */
-    public static final AttributeList ALL = new AttributeList("client username");
+    public static final AttributeList ALL = SempDefaults.listFor("client username");
 
     public static final Attribute<String> ACL_PROFILE = ALL.declare(
             "aclProfileName",

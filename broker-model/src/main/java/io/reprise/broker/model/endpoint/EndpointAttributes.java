@@ -5,6 +5,7 @@ import io.reprise.broker.model.endpoint.EndpointAttribute.Declaration;
 import io.reprise.broker.model.endpoint.EndpointAttribute.OnKind;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
+import io.reprise.broker.model.settings.SempDefaults;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -167,7 +168,7 @@ public final class EndpointAttributes {
     private static Map<EndpointKind, AttributeList> lists() {
         Map<EndpointKind, AttributeList> result = new EnumMap<>(EndpointKind.class);
         for (EndpointKind kind : EndpointKind.values()) {
-            result.put(kind, new AttributeList(kind.text()));
+            result.put(kind, SempDefaults.listFor(kind.text()));
         }
         return result;
     }

@@ -33,9 +33,7 @@ final class SettingsChange {
     AttributeValues applyTo(AttributeValues values) {
         Map<String, @Nullable Object> own = new LinkedHashMap<>();
         change.forEach((name, json) -> {
-            if (ForeignAttributes.names(kind, name)) {
-                requireDefault(name, json);
-            } else if (!RedeliveryView.names(name)) {
+            if (!RedeliveryView.names(name)) {
                 own.put(name, json);
             }
         });
@@ -62,12 +60,5 @@ final class SettingsChange {
                 current,
                 wanted + ", as " + RedeliveryView.ENABLED + " and " + RedeliveryView.COUNT + " say"));
         return values;
-    }
-
-    private void requireDefault(String name, @Nullable Object json) {
-        if (!ForeignAttributes.isDefault(kind, name, json)) {
-            problems.add(
-                    new AttributeProblem(ErrorCode.NOT_SUPPORTED, name, json, ForeignAttributes.defaultOf(kind, name)));
-        }
     }
 }

@@ -120,7 +120,7 @@ public enum ErrorCode {
             SempStatus.NOT_ALLOWED,
             413,
             Retry.NO,
-            "The message exceeds a matching endpoint's maxMsgSize or the storage limit."),
+            "The message exceeds a matching endpoint's maxMsgSize, the replay log's quota or the storage limit."),
     QUEUE_QUOTA_EXCEEDED(
             "queue-quota-exceeded", NACK, SempStatus.NOT_ALLOWED, 503, Retry.YES, "A matching endpoint is full."),
     VPN_QUOTA_EXCEEDED("vpn-quota-exceeded", NACK, SempStatus.NOT_ALLOWED, 503, Retry.YES, "The VPN's spool is full."),
@@ -152,7 +152,7 @@ public enum ErrorCode {
             SempStatus.NOT_ALLOWED,
             503,
             Retry.YES,
-            "The message exceeds the replay log's quota, or no room became available within replayLogWait."),
+            "No room became available in the replay log within replayLogWait."),
     NOT_STORED("not-stored", NACK, SempStatus.NOT_ALLOWED, 503, Retry.YES, "The database rejected the write."),
     VPN_STARTING("vpn-starting", NACK, SempStatus.NOT_ALLOWED, 503, Retry.YES, "The VPN is still recovering."),
     VPN_DOWN(

@@ -11,7 +11,7 @@ package io.reprise.broker.model.live;
  * @param cachedBytes size of the history, including 64 bytes per message
  * @param directMsgs published direct
  * @param demotedMsgs guaranteed ones that went to at least one live subscriber
- * @param promotedMsgs direct ones stored for at least one endpoint or the replay log
+ * @param promotedMsgs direct ones stored for at least one endpoint
  * @param promotionDiscards direct messages not stored because of insufficient capacity
  * @param deliveredMsgs handed to live subscribers
  * @param directDiscards direct ones lost in a subscriber's own buffer

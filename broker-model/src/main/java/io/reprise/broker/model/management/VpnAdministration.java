@@ -1,6 +1,7 @@
 package io.reprise.broker.model.management;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.object.VpnObjects;
@@ -17,6 +18,11 @@ import java.util.Optional;
  */
 public interface VpnAdministration extends VpnEndpoints, ReplayLogAdministration {
     String vpnName();
+
+    /** Rates and resettable counters. Fails like a change if the VPN is not served here. */
+    default VpnTraffic traffic() {
+        throw new BrokerException(ErrorCode.NOT_SUPPORTED, "This implementation has no traffic statistics");
+    }
 
     /** The VPN's own settings. */
     VpnView vpn();

@@ -3,11 +3,12 @@ package io.reprise.broker.model.management;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
+import io.reprise.broker.model.settings.SempDefaults;
 
 /** Every setting of a VPN (spec 1.1, 1.5); {@code docs/vpn-settings.md} comes from here. */
 public final class VpnAttributes {
     /** All of them. */
-    public static final AttributeList ALL = new AttributeList("VPN");
+    public static final AttributeList ALL = SempDefaults.listFor("VPN");
 
     public static final Attribute<Boolean> ENABLED = ALL.declare(
             "enabled",
@@ -34,7 +35,7 @@ public final class VpnAttributes {
             new AttributeType.Choice<>(PromotionPolicy.class, PromotionPolicy::word),
             "",
             PromotionPolicy.DISCARD,
-            "Whether direct messages for endpoints and the replay log are discarded, or their publishers "
+            "Whether direct messages for endpoints are discarded, or their publishers "
                     + "wait, when storage cannot keep up.");
     public static final Attribute<Long> SNAPSHOT_EXPIRE_TIME = ALL.declare(
             "snapshotExpireTime",

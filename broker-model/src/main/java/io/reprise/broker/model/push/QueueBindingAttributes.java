@@ -3,6 +3,7 @@ package io.reprise.broker.model.push;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
+import io.reprise.broker.model.settings.SempDefaults;
 import java.util.regex.Pattern;
 
 /**
@@ -11,7 +12,7 @@ import java.util.regex.Pattern;
  */
 public final class QueueBindingAttributes {
     /** All of them. */
-    public static final AttributeList ALL = new AttributeList("queue binding");
+    public static final AttributeList ALL = SempDefaults.listFor("queue binding");
 
     /** A path and query as a request's first line has them [RFC 9112 §3.2.1]. */
     private static final Pattern TARGET =
@@ -24,11 +25,6 @@ public final class QueueBindingAttributes {
             "",
             "",
             "Path and query to which this queue's messages are posted; empty is /.");
-
-    static {
-        ALL.declareForeign("gatewayReplaceTargetAuthorityEnabled", "false");
-        ALL.declareForeign("requestTargetEvaluation", "none");
-    }
 
     private QueueBindingAttributes() {}
 }

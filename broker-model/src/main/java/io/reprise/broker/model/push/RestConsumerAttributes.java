@@ -3,7 +3,7 @@ package io.reprise.broker.model.push;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
-import java.util.Map;
+import io.reprise.broker.model.settings.SempDefaults;
 import java.util.regex.Pattern;
 
 /**
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  */
 public final class RestConsumerAttributes {
     /** All of them. */
-    public static final AttributeList ALL = new AttributeList("REST consumer");
+    public static final AttributeList ALL = SempDefaults.listFor("REST consumer");
 
     private static final Pattern HOST = Pattern.compile(
             "(?=.{0,253}$)(([A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*)|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*)?");
@@ -97,17 +97,6 @@ public final class RestConsumerAttributes {
             "",
             "",
             "Names a secret in the server's credential store, used instead of the password or header value.");
-
-    static {
-        Map.of(
-                        "httpMethod", "post",
-                        "localInterface", "",
-                        "proxyName", "",
-                        "tlsCipherSuiteList", "default",
-                        "authenticationClientCertContent", "",
-                        "authenticationClientCertPassword", "")
-                .forEach(ALL::declareForeign);
-    }
 
     private RestConsumerAttributes() {}
 }

@@ -3,11 +3,12 @@ package io.reprise.broker.model.push;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
+import io.reprise.broker.model.settings.SempDefaults;
 
 /** Every setting of a REST delivery point (spec 5.2); {@code docs/object-settings.md} comes from here. */
 public final class RestDeliveryPointAttributes {
     /** All of them. */
-    public static final AttributeList ALL = new AttributeList("REST delivery point");
+    public static final AttributeList ALL = SempDefaults.listFor("REST delivery point");
 
     public static final Attribute<Boolean> ENABLED = ALL.declare(
             "enabled",
@@ -19,10 +20,6 @@ public final class RestDeliveryPointAttributes {
             "service", new AttributeType.Text(50), "", "", "Name of the target service, for information only.");
     public static final Attribute<String> VENDOR = ALL.declare(
             "vendor", new AttributeType.Text(50), "", "", "Vendor of the target service, for information only.");
-
-    static {
-        ALL.declareForeign("clientProfileName", "default");
-    }
 
     private RestDeliveryPointAttributes() {}
 }

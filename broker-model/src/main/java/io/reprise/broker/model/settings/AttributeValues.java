@@ -45,7 +45,7 @@ public final class AttributeValues {
                 changed[attribute.index()] = value;
             } else if (foreignDefault == null) {
                 problems.add(problem(attribute, name, json));
-            } else if (!foreignDefault.equals(String.valueOf(json))) {
+            } else if (!SempDefaults.matches(foreignDefault, json)) {
                 problems.add(new AttributeProblem(
                         ErrorCode.NOT_SUPPORTED,
                         name,

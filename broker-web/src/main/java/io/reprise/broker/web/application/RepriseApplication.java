@@ -13,8 +13,10 @@ import io.reprise.broker.web.health.MetricsResource;
 import io.reprise.broker.web.live.ConsumeResource;
 import io.reprise.broker.web.live.ProduceResource;
 import io.reprise.broker.web.live.SnapshotResource;
+import io.reprise.broker.web.management.AboutResource;
 import io.reprise.broker.web.management.NotBuilt;
 import io.reprise.broker.web.management.client.ActivationResource;
+import io.reprise.broker.web.management.client.ClientProfiles;
 import io.reprise.broker.web.management.client.ClientResource;
 import io.reprise.broker.web.management.client.ConnectionResource;
 import io.reprise.broker.web.management.client.FlowResource;
@@ -33,6 +35,7 @@ import io.reprise.broker.web.management.replay.ReplayLogActions;
 import io.reprise.broker.web.management.spool.ConfigSpools;
 import io.reprise.broker.web.management.spool.Subscriptions;
 import io.reprise.broker.web.management.vpn.AlarmResource;
+import io.reprise.broker.web.management.vpn.ClearStats;
 import io.reprise.broker.web.management.vpn.ConfigVpns;
 import io.reprise.broker.web.management.vpn.MonitorVpns;
 import io.reprise.broker.web.management.vpn.RepairResource;
@@ -70,7 +73,7 @@ public final class RepriseApplication extends Application {
                 new ConfigSpools(),
                 new Subscriptions(),
                 new MonitorVpns(source),
-                new MonitorEndpoints(),
+                new MonitorEndpoints(source),
                 new EndpointActions(),
                 new ReplayActions(clock),
                 new ConfigObjects(source),
@@ -90,6 +93,9 @@ public final class RepriseApplication extends Application {
                 new RepairResource(source),
                 new FlowResource(source),
                 new RejectionResource(source),
+                new AboutResource(source),
+                new ClientProfiles(source),
+                new ClearStats(source),
                 new NotBuilt(),
                 new PublishResource(clock),
                 new ConsumerResource(),

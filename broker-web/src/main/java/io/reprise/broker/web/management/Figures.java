@@ -1,5 +1,6 @@
 package io.reprise.broker.web.management;
 
+import io.reprise.broker.model.management.Statistic;
 import java.lang.reflect.RecordComponent;
 import java.util.Map;
 
@@ -13,6 +14,10 @@ public final class Figures {
             Object value = read(component, figures);
             attributes.put(component.getName(), value instanceof Number number ? number.longValue() : value);
         }
+    }
+
+    public static void addTo(Map<String, Object> attributes, Map<Statistic, Long> statistics) {
+        statistics.forEach((statistic, value) -> attributes.put(statistic.attribute(), value));
     }
 
     private static Object read(RecordComponent component, Record figures) {

@@ -19,7 +19,11 @@ import jakarta.ws.rs.core.Response;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class NotBuilt {
-    private static final String OF_VPN = "{api:config|monitor|action}/msgVpns/{vpn}/{object:clients}{rest:(/.*)?}";
+    private static final String OF_VPN =
+            "{api:config|monitor|action}/msgVpns/{vpn}/{object:clients|bridges|dmrBridges|distributedCaches"
+                    + "|jndi[A-Za-z]+|mqttRetainCaches|queueTemplates|topicEndpointTemplates|authorizationGroups"
+                    + "|authentication[A-Za-z]+|certMatchingRules|kafka[A-Za-z]+|proxies|replicatedTopics|sequencedTopics"
+                    + "|telemetryProfiles}{rest:(/.*)?}";
 
     @GET
     @Path(OF_VPN)

@@ -6,6 +6,7 @@ import io.reprise.broker.model.management.PushBoard;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.broker.JndiBrokerSource;
+import io.reprise.broker.web.security.ElytronSecrets;
 import io.reprise.broker.web.settings.AllowedTargets;
 import io.reprise.broker.web.settings.WebSettings;
 import jakarta.annotation.Resource;

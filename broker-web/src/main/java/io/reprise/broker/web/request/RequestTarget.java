@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 @PreMatching
 public final class RequestTarget implements ContainerRequestFilter {
+    /** The request attribute with the context path that was added to a request for the server's root. */
+    public static final String AT_ROOT = RequestTarget.class.getName() + ".atRoot";
+
     private static final Pattern ESCAPES = Pattern.compile("(?:%\\p{XDigit}{2})++");
     private static final HexFormat ESCAPE = HexFormat.of().withPrefix("%");
 
@@ -30,9 +33,13 @@ public final class RequestTarget implements ContainerRequestFilter {
         String path = uri.getRawPath();
         String query = uri.getRawQuery();
         requireUtf8(query);
-        if (path.contains(";")) {
-            request.setRequestUri(URI.create(uri.getScheme() + "://" + uri.getRawAuthority() + path.replace(";", "%3B")
-                    + (query == null ? "" : "?" + query)));
+        String server = uri.getScheme() + "://" + uri.getRawAuthority();
+        String target = path.replace(";", "%3B") + (query == null ? "" : "?" + query);
+        if (request.getProperty(AT_ROOT) instanceof String context) {
+            // Links are built from the base URI.
+            request.setRequestUri(URI.create(server + "/"), URI.create(server + target.substring(context.length())));
+        } else if (path.contains(";")) {
+            request.setRequestUri(URI.create(server + target));
         }
     }
 

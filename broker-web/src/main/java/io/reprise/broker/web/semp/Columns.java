@@ -1,7 +1,9 @@
 package io.reprise.broker.web.semp;
 
+import io.reprise.broker.model.management.Statistic;
 import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,19 @@ public record Columns(Map<String, Class<?>> types) {
     public Columns and(String name, Class<?> type) {
         Map<String, Class<?>> more = new LinkedHashMap<>(types);
         more.put(name, type);
+        return new Columns(more);
+    }
+
+    /** These and one for each sample value. */
+    public Columns andLike(Map<String, Object> samples) {
+        Map<String, Class<?>> more = new LinkedHashMap<>(types);
+        samples.forEach((name, value) -> more.put(name, value.getClass()));
+        return new Columns(more);
+    }
+
+    public Columns and(List<Statistic> statistics) {
+        Map<String, Class<?>> more = new LinkedHashMap<>(types);
+        statistics.forEach(statistic -> more.put(statistic.attribute(), Long.class));
         return new Columns(more);
     }
 

@@ -71,12 +71,15 @@ public final class ListQuery {
         return query.page();
     }
 
-    private static int readCount(@Nullable String text, Problems problems) {
+    private int readCount(@Nullable String text, Problems problems) {
         if (text == null) {
             return DEFAULT_COUNT;
         }
         if (text.matches("[0-9]{1,3}") && Integer.parseInt(text) >= 1 && Integer.parseInt(text) <= MAX_COUNT) {
             return Integer.parseInt(text);
+        }
+        if (call.isAtRoot() && text.matches("[1-9][0-9]{2,9}")) {
+            return MAX_COUNT;
         }
         problems.refuse("parameter count", "'" + text + "'", "1–" + MAX_COUNT);
         return DEFAULT_COUNT;
@@ -104,7 +107,13 @@ public final class ListQuery {
         List<Map<String, Object>> data =
                 page.stream().map(row -> select.of(shown(row).attributes())).toList();
         List<Map<String, String>> links = page.stream().map(Row::links).toList();
-        return SempAnswers.ok(SempEnvelope.success(call, data, links, meta)).build();
+        List<Map<String, Object>> collections =
+                data.stream().map(CollectionCounts::takeFrom).toList();
+        Map<String, Object> envelope = SempEnvelope.success(call, data, links, meta);
+        if (select.names().stream().anyMatch(name -> name.endsWith(CollectionCounts.SUFFIX))) {
+            envelope.put("collections", collections);
+        }
+        return SempAnswers.ok(envelope).build();
     }
 
     private Row shown(Row row) {

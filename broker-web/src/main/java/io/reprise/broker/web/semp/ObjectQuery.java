@@ -35,6 +35,12 @@ public final class ObjectQuery {
 
     /** The answer that shows an object. */
     public Response.ResponseBuilder answer(Row row) {
-        return SempAnswers.ok(SempEnvelope.success(call, select.of(row.attributes()), row.links(), Map.of()));
+        Map<String, Object> data = select.of(row.attributes());
+        Map<String, Object> collections = CollectionCounts.takeFrom(data);
+        Map<String, Object> envelope = SempEnvelope.success(call, data, row.links(), Map.of());
+        if (!collections.isEmpty()) {
+            envelope.put("collections", collections);
+        }
+        return SempAnswers.ok(envelope);
     }
 }

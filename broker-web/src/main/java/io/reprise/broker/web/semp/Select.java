@@ -53,7 +53,7 @@ final class Select {
     private static Set<String> named(String part, Columns columns, Problems problems) {
         Wildcard wildcard = Wildcard.of(part);
         Set<String> result = new LinkedHashSet<>(columns.names());
-        result.removeIf(name -> !wildcard.matches(name));
+        result.removeIf(name -> !wildcard.matches(name) && !name.equals(part + CollectionCounts.SUFFIX));
         if (result.isEmpty()) {
             problems.refuse("parameter select", "unknown attribute '" + part + "'", String.join(", ", columns.names()));
         }

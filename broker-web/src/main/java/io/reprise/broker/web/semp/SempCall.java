@@ -1,5 +1,6 @@
 package io.reprise.broker.web.semp;
 
+import io.reprise.broker.model.settings.SempDefaults;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.request.QueryParameters;
 import jakarta.ws.rs.core.MultivaluedMap;
@@ -22,6 +23,16 @@ import java.util.stream.Collectors;
 public record SempCall(String method, UriInfo uri) {
     String requestUri() {
         return uri.getRequestUri().toString();
+    }
+
+    /** Whether it was sent to the server's root, where values follow SEMP even if those under {@code /reprise} differ. */
+    public boolean isAtRoot() {
+        return uri.getBaseUri().getPath().equals("/");
+    }
+
+    /** The unimplemented attributes to show for a kind of object. Provisioning tools report a change if what they sent is not read back. */
+    public Map<String, Object> sempDefaults(String ofWhat) {
+        return isAtRoot() ? SempDefaults.readable(ofWhat) : Map.of();
     }
 
     /** Of the query. */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class Where {
     static final Where EVERYTHING = new Where(List.of());
 
-    private static final Pattern COMPARISON = Pattern.compile("([A-Za-z0-9]+)(==|!=|<=|>=|<|>)(.*)", Pattern.DOTALL);
+    private static final Pattern COMPARISON = Pattern.compile("([A-Za-z0-9.]+)(==|!=|<=|>=|<|>)(.*)", Pattern.DOTALL);
     private static final String FORM = "attribute, one of == != < > <= >=, value; joined by commas";
 
     private final List<Comparison> comparisons;
@@ -91,6 +91,9 @@ final class Where {
     }
 
     private static boolean holds(Comparison comparison, @Nullable Object value) {
+        if (value == null) {
+            return false;
+        }
         BigDecimal left = value instanceof Number ? number(value.toString()) : null;
         BigDecimal right = number(comparison.operand());
         if (left != null && right != null) {

@@ -41,6 +41,9 @@ public record WebSettings(
     private static final Attribute<String> ALLOWED_ORIGINS =
             ALL.declare(AllowedOrigins.NAME, new AttributeType.Text(Integer.MAX_VALUE), "", "", "");
 
+    private static final Attribute<Boolean> SEMP_AT_ROOT =
+            ALL.declare("reprise.web.sempAtRoot", new AttributeType.Flag(), "", true, "");
+
     public static final WebSettings DEFAULTS = read(Map.of());
 
     private static final String PREFIX = "reprise.web.";
@@ -62,6 +65,11 @@ public record WebSettings(
                 values.get(MAX_UNSETTLED_MESSAGES).intValue(),
                 values.get(MAX_UNSETTLED_MEGABYTES).intValue(),
                 AllowedTargets.parse(values.get(ALLOWED_TARGETS)));
+    }
+
+    /** Whether the management API is also served at the server's root. */
+    public static boolean sempAtRoot(Map<?, ?> properties) {
+        return ALL.readProperties(PREFIX, properties).get(SEMP_AT_ROOT);
     }
 
     private static Attribute<Long> number(String name, long min, long max, long defaultValue) {

@@ -1,6 +1,5 @@
 package io.reprise.broker.web.undertow;
 
-import io.reprise.broker.model.error.ErrorCode;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.HeaderMap;
@@ -8,7 +7,7 @@ import io.undertow.util.Headers;
 import io.undertow.util.HttpString;
 import java.util.regex.Pattern;
 
-/** Corrects common nonstandard media types, and explains the listener's body limit, which would otherwise abort the connection. */
+/** Corrects common nonstandard media types before Jakarta REST rejects them. */
 record HeaderNormalizer(HttpHandler next) implements HttpHandler {
     // HttpURLConnection sends "*; q=.2".
     private static final Pattern BARE_WILDCARD = Pattern.compile("(^|,)\\s*+\\*(?=\\s*+(?:[;,]|$))");
@@ -17,16 +16,6 @@ record HeaderNormalizer(HttpHandler next) implements HttpHandler {
 
     @Override
     public void handleRequest(HttpServerExchange exchange) throws Exception {
-        long limitBytes = exchange.getMaxEntitySize();
-        if (limitBytes > 0 && exchange.getRequestContentLength() > limitBytes) {
-            exchange.setPersistent(false);
-            Refusals.send(
-                    exchange,
-                    ErrorCode.MESSAGE_TOO_BIG,
-                    "The body is too large: " + exchange.getRequestContentLength()
-                            + " bytes; the listener's max-post-size is " + limitBytes + " bytes");
-            return;
-        }
         HeaderMap headers = exchange.getRequestHeaders();
         replace(headers, Headers.ACCEPT, BARE_WILDCARD, "$1*/*");
         replace(headers, Headers.ACCEPT, BARE_FRACTION, "q=0.");

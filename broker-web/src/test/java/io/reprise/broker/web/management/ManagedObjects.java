@@ -7,6 +7,7 @@ import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.web.management.client.ActivationResource;
+import io.reprise.broker.web.management.client.ClientProfiles;
 import io.reprise.broker.web.management.client.ClientResource;
 import io.reprise.broker.web.management.client.ConnectionResource;
 import io.reprise.broker.web.management.client.FlowResource;
@@ -51,7 +52,12 @@ public final class ManagedObjects {
     public static Map<String, ManagedObject> bySchema() {
         Map<String, ManagedObject> objects = new LinkedHashMap<>();
         objects.put("MsgVpn", new ManagedObject(ConfigVpns.COLUMNS, VpnAttributes.ALL.all()));
-        objects.put("MonitorMsgVpn", figures(MonitorVpns.COLUMNS));
+        objects.put("MonitorMsgVpn", new ManagedObject(MonitorVpns.COLUMNS, VpnAttributes.ALL.all()));
+        objects.put("About", figures(Columns.none()));
+        objects.put("AboutApi", figures(AboutResource.API_COLUMNS));
+        objects.put("AboutUser", figures(AboutResource.USER_COLUMNS));
+        objects.put("AboutUserMsgVpn", figures(AboutResource.VPN_COLUMNS));
+        objects.put("MsgVpnClientProfile", figures(ClientProfiles.COLUMNS));
         for (EndpointCollection collection : EndpointCollection.values()) {
             String name = collection == EndpointCollection.QUEUES ? "Queue" : "TopicEndpoint";
             Collection<Attribute<?>> settings = settings(collection.kind());

@@ -16,6 +16,7 @@ record DescribedMethod(ResourceMethod method, Description description) {
             Map.entry("NotBuilt.put", "what is not built is refused by name"),
             Map.entry("NotBuilt.patch", "what is not built is refused by name"),
             Map.entry("NotBuilt.delete", "what is not built is refused by name"),
+            Map.entry("ClientProfiles.create", "there is only the default profile"),
             Map.entry("EndpointActions.other", "an action that there isn't"),
             Map.entry("ReplayLogActions.other", "an action that there isn't"),
             Map.entry("Subscriptions.change", "a subscription has nothing to change"),
@@ -44,6 +45,7 @@ record DescribedMethod(ResourceMethod method, Description description) {
         return Stream.of(
                         ManagementOperations.all(),
                         DefinitionOperations.all(),
+                        SempToolOperations.all(),
                         ActionOperations.all(),
                         MessagingOperations.all(),
                         ReceivingOperations.all())

@@ -55,14 +55,25 @@ final class Envelopes {
                         .additionalProperties(new StringSchema())
                         .description("URIs of the object and its collections."));
         schemas.put("SempDone", Fields.of("Done.").object("meta", "SempMeta").schema());
+        schemas.put(
+                "SempCount",
+                Fields.of("A collection.").number("count", "Its current size.").schema());
+        schemas.put(
+                "SempCollections",
+                new ObjectSchema()
+                        .additionalProperties(Fields.reference("SempCount"))
+                        .description("The sizes of the object's collections, by name."));
         schemas.put("Problem", problem());
         return schemas;
     }
 
     /** The envelope of one object. */
     static Schema<?> ofObject(String schema) {
-        return Fields.of("A " + schema + ".")
-                .object("data", schema)
+        Fields fields = Fields.of("A " + schema + ".");
+        if (hasCollections(schema)) {
+            fields.object("collections", "SempCollections");
+        }
+        return fields.object("data", schema)
                 .object("links", "SempLinks")
                 .object("meta", "SempMeta")
                 .schema();
@@ -70,8 +81,11 @@ final class Envelopes {
 
     /** The envelope of a page of a list. */
     static Schema<?> ofList(String schema) {
-        return Fields.of("A page of a list of " + schema + ".")
-                .list("data", schema, "The objects.")
+        Fields fields = Fields.of("A page of a list of " + schema + ".");
+        if (hasCollections(schema)) {
+            fields.list("collections", "SempCollections", "The collections of each object.");
+        }
+        return fields.list("data", schema, "The objects.")
                 .add("links", new ArraySchema().items(Fields.reference("SempLinks")), "The links of each object.")
                 .object("meta", "SempListMeta")
                 .schema();
@@ -93,5 +107,9 @@ final class Envelopes {
                 .text("code", "The error code; see docs/errors.md.")
                 .flag("retryable", "Whether the same request can safely be retried.")
                 .schema();
+    }
+
+    private static boolean hasCollections(String schema) {
+        return schema.matches("MonitorMsgVpn(Queue|TopicEndpoint|ReplayLog)");
     }
 }

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.openapi;
 
+import io.reprise.broker.model.management.Statistic;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -67,6 +68,11 @@ final class FieldTexts {
                     while (parameter.find()) {
                         texts.put(records.getKey() + "." + parameter.group(1), sentence(parameter.group(2)));
                     }
+                }
+            }
+            for (Statistic statistic : Statistic.values()) {
+                for (String schema : List.of("MonitorMsgVpn", "MonitorMsgVpnQueue", "MonitorMsgVpnTopicEndpoint")) {
+                    texts.putIfAbsent(schema + "." + statistic.attribute(), statistic.text());
                 }
             }
             Properties more = new Properties();

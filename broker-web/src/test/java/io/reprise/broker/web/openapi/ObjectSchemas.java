@@ -29,9 +29,11 @@ final class ObjectSchemas {
 
     private static Schema<?> schema(String name, ManagedObject object) {
         Schema<?> schema = new ObjectSchema();
-        object.columns()
-                .types()
-                .forEach((attribute, type) -> schema.addProperty(attribute, field(name, object, attribute, type)));
+        object.columns().types().forEach((attribute, type) -> {
+            if (!attribute.endsWith(".count")) {
+                schema.addProperty(attribute, field(name, object, attribute, type));
+            }
+        });
         if (!name.startsWith("Monitor")) {
             object.settings().stream()
                     .filter(Attribute::isSecret)

@@ -70,6 +70,7 @@ enum Segment {
             "string",
             "The URL-encoded syntax and topic filter, such as smf,orders%2F%3E.",
             "smf,orders/>"),
+    CLIENT_PROFILES("clientProfiles", "ClientProfile", "clientProfileName", "string", "Always default.", "default"),
     CLIENT_USERNAMES("clientUsernames", "ClientUsername", "clientUsername", "string", "The name of the user.", "alice"),
     REST_DELIVERY_POINTS(
             "restDeliveryPoints",

@@ -9,8 +9,11 @@ import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.web.request.PayloadType;
+import io.reprise.broker.web.request.Problems;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -46,6 +49,21 @@ class PushTest extends PushStage {
         assertThat(figures(CONSUMER)).isEqualTo(new PushStatistics(true, "", 0, 0, 20, 20, 0, 0, 0));
         assertThat(figures(POINT).ackedMsgs()).isEqualTo(20);
         assertThat(figures(BINDING).up()).isTrue();
+    }
+
+    @Test
+    void postsTextInItsOriginalCharset() {
+        String type = "text/xml; charset=ISO-8859-1";
+        MessageBuilder message = Message.to(TopicName.of("t"));
+        PayloadType.of("type", type, new Problems()).putInto(message, "<ä/>".getBytes(StandardCharsets.ISO_8859_1));
+        queue.put(message.build());
+        configure(hook.port(), Map.of());
+
+        start("127.0.0.1");
+
+        eventually(() -> !hook.requests().isEmpty());
+        assertThat(hook.requests().get(0).header("Content-type")).isEqualTo(type);
+        assertThat(hook.requests().get(0).header("Content-length")).isEqualTo("4");
     }
 
     @Test

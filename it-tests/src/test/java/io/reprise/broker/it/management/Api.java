@@ -43,6 +43,11 @@ final class Api {
         return new Api(server.resolve("/reprise/"), user.name() + ":" + user.password());
     }
 
+    /** The same user at the server's root. */
+    Api atServerRoot() {
+        return new Api(at.resolve("/"), credentials);
+    }
+
     static URI root() {
         return SharedBroker.httpUri().resolve("/reprise/");
     }

@@ -112,11 +112,6 @@ record Provocation(ErrorCode code, Runnable before, Supplier<Answer> request, bo
                         "nobody/listens"),
                 problem(ErrorCode.PUBLISHER_SEQUENCE_BELOW_WINDOW, () -> ok(stamped(5_000)), () -> stamped(1), "1"),
                 problem(
-                        ErrorCode.REPLAY_LOG_QUOTA_EXCEEDED,
-                        Provocation::createLog,
-                        () -> send("QUEUE/q", LARGE),
-                        "replay log"),
-                problem(
                         ErrorCode.EGRESS_DISABLED,
                         () -> set("{'egressEnabled':false}"),
                         () -> consume(),

@@ -1,11 +1,16 @@
 package io.reprise.broker.web.management.endpoint;
 
+import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.management.Statistic;
 import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.management.VpnTraffic;
+import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.Figures;
 import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.CollectionCounts;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
@@ -18,6 +23,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
+import java.util.Objects;
 
 /** The figures of endpoints: their configuration, {@link EndpointStatistics} under its own names, and their replays. */
 @Path("SEMP/v2")
@@ -25,12 +31,20 @@ import java.util.Map;
 public final class MonitorEndpoints extends EngineResource {
     private static final String COLLECTION = "monitor/msgVpns/{vpn}/{collection:queues|topicEndpoints}";
 
+    private final BrokerSource source;
+
+    public MonitorEndpoints(BrokerSource source) {
+        this.source = source;
+    }
+
     @GET
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam EndpointCall call) {
         VpnEndpoints vpn = routing.endpoints(call.management());
-        EndpointListing all = new EndpointListing(vpn, call.kind(), columns(call), view -> row(call, vpn, view));
+        VpnTraffic traffic = source.broker().administration(call.vpn()).traffic();
+        EndpointListing all =
+                new EndpointListing(vpn, call.kind(), columns(call), view -> row(call, vpn, traffic, view));
         return ListQuery.answer(
                 call.semp(),
                 EndpointSearch.PARAMETERS,
@@ -43,7 +57,8 @@ public final class MonitorEndpoints extends EngineResource {
     public Response read(@BeanParam EndpointCall call) {
         ObjectQuery query = ObjectQuery.read(call.semp(), columns(call));
         VpnEndpoints vpn = routing.endpoints(call.management());
-        return query.answer(row(call, vpn, call.existing(vpn))).build();
+        VpnTraffic traffic = source.broker().administration(call.vpn()).traffic();
+        return query.answer(row(call, vpn, traffic, call.existing(vpn))).build();
     }
 
     private static Columns columns(EndpointCall call) {
@@ -51,13 +66,32 @@ public final class MonitorEndpoints extends EngineResource {
     }
 
     public static Columns columns(EndpointCollection collection) {
-        return collection.columns().andFiguresOf(EndpointStatistics.class).andFiguresOf(ReplayFigures.class);
+        return collection
+                .columns()
+                .andFiguresOf(EndpointStatistics.class)
+                .andFiguresOf(ReplayFigures.class)
+                .and(Statistic.ofEndpoints())
+                .and("durable", Boolean.class)
+                .and(CollectionCounts.MSGS, Long.class)
+                .and("txFlows.count", Long.class)
+                .and("subscriptions.count", Long.class);
     }
 
-    private Row row(EndpointCall call, VpnEndpoints vpn, EndpointView view) {
+    private Row row(EndpointCall call, VpnEndpoints vpn, VpnTraffic all, EndpointView view) {
         Map<String, Object> attributes = call.collection().attributes(call.vpn(), view);
-        Figures.addTo(attributes, vpn.endpointStatistics(view.kind(), view.name()));
+        EndpointStatistics statistics = vpn.endpointStatistics(view.kind(), view.name());
+        Figures.addTo(attributes, statistics);
         Figures.addTo(attributes, ReplayFigures.of(replay.status(call.management(), view.kind(), view.name())));
+        Map<Statistic, Long> traffic = all.ofEndpoint(view.kind(), view.name());
+        Figures.addTo(attributes, traffic);
+        if (call.semp().isAtRoot()) {
+            // In SEMP this is a counter, and the depth is msgs.count.
+            attributes.put("spooledMsgCount", Objects.requireNonNull(traffic.get(Statistic.RX_MSG_COUNT)));
+        }
+        attributes.put("durable", !EndpointName.isTemporary(view.name()));
+        attributes.put(CollectionCounts.MSGS, statistics.spooledMsgCount());
+        attributes.put("txFlows.count", (long) statistics.bindCount());
+        attributes.put("subscriptions.count", (long) view.subscriptions().size());
         return new Row(view.name(), attributes, call.links("monitor", view.name()));
     }
 }

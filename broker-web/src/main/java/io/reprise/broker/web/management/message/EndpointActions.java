@@ -33,7 +33,7 @@ import java.util.Set;
 public final class EndpointActions extends EngineResource {
     private static final String ENDPOINT = "action/msgVpns/{vpn}/{collection:queues|topicEndpoints}/{name}";
     private static final String ALLOWED =
-            "startReplay, cancelReplay, copyMsgFromReplayLog, copyMsgFromQueue, retryMsgs, deleteMsgs, deadLetterMsgs, releaseMsgs";
+            "startReplay, cancelReplay, copyMsgFromReplayLog, copyMsgFromQueue, retryMsgs, deleteMsgs, deadLetterMsgs, releaseMsgs, clearStats";
     private static final Set<String> NOT_BUILT = Set.of("pause", "resume");
 
     private static final String MESSAGE = "replicationGroupMsgId";

@@ -63,8 +63,7 @@ public final class MessageRows {
                 "deathEndpointName",
                 message.deadLetter().map(DeadLetter::endpointName).orElse(""));
         attributes.put(
-                "deathTime",
-                seconds(message.deadLetter().map(DeadLetter::timeMillis).orElse(0L)));
+                "deathTime", message.deadLetter().map(DeadLetter::timeMillis).orElse(0L) / 1_000);
         attributes.put(
                 "deathCount",
                 message.deadLetter().map(death -> (long) death.deliveryCount()).orElse(0L));

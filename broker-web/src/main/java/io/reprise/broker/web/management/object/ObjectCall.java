@@ -102,7 +102,7 @@ public final class ObjectCall extends VpnCall {
     }
 
     public Columns columns(String api) {
-        return columns(kind(), api);
+        return columns(kind(), api).andLike(semp().sempDefaults(kind().text()));
     }
 
     /** The attributes of a kind: names first, then settings; {@code monitor} has the figures of what works by itself. */
@@ -135,6 +135,7 @@ public final class ObjectCall extends VpnCall {
         Map<String, Object> attributes = new LinkedHashMap<>(fixedNames());
         attributes.put(kind().nameAttribute(), view.name().name());
         attributes.putAll(view.values().toMap());
+        attributes.putAll(semp().sempDefaults(kind().text()));
         if (hasFigures(kind(), api)) {
             Figures.addTo(
                     attributes, broker.shared(PushBoard.class, PushBoard::new).now(vpn(), view.name()));

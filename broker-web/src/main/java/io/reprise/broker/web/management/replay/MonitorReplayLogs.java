@@ -8,6 +8,7 @@ import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.CollectionCounts;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
@@ -30,6 +31,8 @@ public final class MonitorReplayLogs extends EngineResource {
     public static final Columns COLUMNS = ReplayLogCall.columns()
             .and("createdTime", Long.class)
             .and("spoolUsageBytes", Long.class)
+            .and("msgSpoolUsage", Long.class)
+            .and(CollectionCounts.MSGS, Long.class)
             .and("spooledMsgCount", Long.class)
             .and("oldestMsgId", Long.class)
             .and("oldestReplicationGroupMsgId", String.class)
@@ -82,6 +85,8 @@ public final class MonitorReplayLogs extends EngineResource {
         Map<String, Object> attributes = call.attributes(view);
         attributes.put("createdTime", status.createdMillis() / 1_000);
         attributes.put("spoolUsageBytes", status.usageBytes());
+        attributes.put("msgSpoolUsage", status.usageBytes());
+        attributes.put(CollectionCounts.MSGS, status.messages());
         attributes.put("spooledMsgCount", status.messages());
         attributes.put("oldestMsgId", status.oldestMsgId());
         attributes.put("oldestReplicationGroupMsgId", id(origin, status.oldestMsgId()));

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 record EndpointSpool(EndpointCall call, VpnEndpoints vpn) implements Spool<EndpointSettings> {
     @Override
     public Listing list() {
-        return new EndpointListing(vpn, call.kind(), call.collection().columns(), this::row);
+        return new EndpointListing(vpn, call.kind(), call.collection().columns().andLike(sempDefaults()), this::row);
     }
 
     @Override
@@ -71,6 +71,12 @@ record EndpointSpool(EndpointCall call, VpnEndpoints vpn) implements Spool<Endpo
     }
 
     private Row row(EndpointView view) {
-        return new Row(view.name(), call.collection().attributes(call.vpn(), view), call.links("config", view.name()));
+        Map<String, Object> attributes = call.collection().attributes(call.vpn(), view);
+        attributes.putAll(sempDefaults());
+        return new Row(view.name(), attributes, call.links("config", view.name()));
+    }
+
+    private Map<String, Object> sempDefaults() {
+        return call.semp().sempDefaults(call.kind().text());
     }
 }

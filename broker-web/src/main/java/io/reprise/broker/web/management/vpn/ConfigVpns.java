@@ -1,6 +1,7 @@
 package io.reprise.broker.web.management.vpn;
 
 import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.vpn.Broker;
@@ -47,7 +48,8 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigVpns {
     private static final String COLLECTION = "config/msgVpns";
     private static final String OBJECT = COLLECTION + "/{vpn}";
-    public static final Columns COLUMNS = columns();
+    public static final Columns COLUMNS =
+            Columns.none().and(VpnCall.VPN_NAME, String.class).andLike(VpnSettings.DEFAULTS.toMap());
 
     private static final List<String> COLLECTIONS = List.of(
             "queues",
@@ -56,6 +58,7 @@ public final class ConfigVpns {
             "restDeliveryPoints",
             "aclProfiles",
             "clientUsernames",
+            "clientProfiles",
             "definitions");
 
     private final BrokerSource source;
@@ -74,7 +77,7 @@ public final class ConfigVpns {
                 call,
                 new VpnListing(
                         broker.vpnNames(),
-                        COLUMNS,
+                        columns(call),
                         name -> row(call, broker.administration(name).vpn())));
     }
 
@@ -83,7 +86,7 @@ public final class ConfigVpns {
     @Conditional
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam VpnCall call) {
-        ObjectQuery query = ObjectQuery.read(call.semp(), COLUMNS);
+        ObjectQuery query = ObjectQuery.read(call.semp(), columns(call.semp()));
         VpnView view = source.broker().administration(call.vpn()).vpn();
         Response unchanged = preconditions(call).unchanged(view.version());
         return unchanged == null ? answer(query, call.semp(), view) : unchanged;
@@ -95,7 +98,7 @@ public final class ConfigVpns {
     public Response create(@BeanParam VpnCall vpns, InputStream json) {
         SempCall call = vpns.semp();
         Problems problems = new Problems();
-        ObjectQuery query = ObjectQuery.read(call, COLUMNS, problems);
+        ObjectQuery query = ObjectQuery.read(call, columns(call), problems);
         ConfigBody body = new ConfigBody(JsonText.readObject(json), problems);
         String name = body.required(VpnCall.VPN_NAME, "the name of the new VPN", VpnName::of);
         VpnSettings settings = body.applyTo(VpnSettings.DEFAULTS, VpnSettings::with);
@@ -109,7 +112,7 @@ public final class ConfigVpns {
     @RolesAllowed(Roles.ADMIN)
     public Response replace(@BeanParam VpnCall call, InputStream json) {
         Problems problems = new Problems();
-        ObjectQuery query = ObjectQuery.read(call.semp(), COLUMNS, problems);
+        ObjectQuery query = ObjectQuery.read(call.semp(), columns(call.semp()), problems);
         VpnSettings settings = new ConfigBody(JsonText.readObject(json), problems)
                 .requireSame(VpnCall.VPN_NAME, call.vpn())
                 .applyTo(VpnSettings.DEFAULTS, VpnSettings::with);
@@ -143,7 +146,7 @@ public final class ConfigVpns {
         return NewestVersion.on(() -> {
             VpnView view = vpn.vpn();
             Problems problems = new Problems();
-            ObjectQuery query = ObjectQuery.read(call.semp(), COLUMNS, problems);
+            ObjectQuery query = ObjectQuery.read(call.semp(), columns(call.semp()), problems);
             VpnSettings settings = new ConfigBody(body, problems)
                     .requireSame(VpnCall.VPN_NAME, call.vpn())
                     .applyTo(view.settings(), VpnSettings::with);
@@ -178,18 +181,15 @@ public final class ConfigVpns {
         });
     }
 
-    private static Columns columns() {
-        Columns result = Columns.none().and(VpnCall.VPN_NAME, String.class);
-        for (Map.Entry<String, Object> setting : VpnSettings.DEFAULTS.toMap().entrySet()) {
-            result = result.and(setting.getKey(), setting.getValue().getClass());
-        }
-        return result;
+    private static Columns columns(SempCall call) {
+        return COLUMNS.andLike(call.sempDefaults(VpnAttributes.ALL.ofWhat()));
     }
 
     private static Row row(SempCall call, VpnView vpn) {
         Map<String, Object> attributes = new LinkedHashMap<>();
         attributes.put(VpnCall.VPN_NAME, vpn.name());
         attributes.putAll(vpn.settings().toMap());
+        attributes.putAll(call.sempDefaults(VpnAttributes.ALL.ofWhat()));
         return new Row(vpn.name(), attributes, call.links(COLLECTIONS, "config", "msgVpns", vpn.name()));
     }
 }

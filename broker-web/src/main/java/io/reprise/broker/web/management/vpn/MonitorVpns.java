@@ -1,7 +1,9 @@
 package io.reprise.broker.web.management.vpn;
 
 import io.reprise.broker.model.live.LiveStatistics;
+import io.reprise.broker.model.management.Statistic;
 import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnStatistics;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
@@ -37,7 +39,9 @@ public final class MonitorVpns extends EngineResource {
             .and(VpnCall.VPN_NAME, String.class)
             .andFiguresOf(VpnStatistics.class)
             .andFiguresOf(ReplayCounts.class)
-            .andFiguresOf(LiveStatistics.class);
+            .andFiguresOf(LiveStatistics.class)
+            .and(Statistic.ofVpns())
+            .andLike(VpnSettings.DEFAULTS.toMap());
 
     private static final List<String> COLLECTIONS = List.of(
             "queues",
@@ -53,6 +57,7 @@ public final class MonitorVpns extends EngineResource {
             "restDeliveryPoints",
             "aclProfiles",
             "clientUsernames",
+            "clientProfiles",
             "alarms",
             "rejections");
 
@@ -84,9 +89,18 @@ public final class MonitorVpns extends EngineResource {
         VpnAdministration vpn = broker.administration(name);
         Map<String, Object> attributes = new LinkedHashMap<>();
         attributes.put(VpnCall.VPN_NAME, vpn.vpnName());
-        Figures.addTo(attributes, vpn.statistics());
+        VpnStatistics statistics = vpn.statistics();
+        Figures.addTo(attributes, statistics);
         Figures.addTo(attributes, ReplayCounts.of(replay.counts(Caller.management(name))));
         Figures.addTo(attributes, broker.vpn(name).live().statistics());
+        boolean served = statistics.state().equals("ACTIVE");
+        if (served) {
+            Figures.addTo(attributes, vpn.traffic().ofVpn());
+            attributes.putAll(vpn.vpn().settings().toMap());
+        }
+        if (call.isAtRoot()) {
+            attributes.put("state", served && vpn.vpn().settings().enabled() ? "up" : "down");
+        }
         return new Row(vpn.vpnName(), attributes, call.links(COLLECTIONS, "monitor", "msgVpns", vpn.vpnName()));
     }
 }

@@ -1,0 +1,92 @@
+package io.reprise.broker.engine.traffic;
+
+import java.util.Arrays;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Counts events and their bytes, in total and per second. Thread-safe; adding takes a lock only once a second. */
+public final class Meter {
+    static final int WINDOW_SECONDS = 60;
+
+    private final LongAdder events = new LongAdder();
+    private final LongAdder bytes = new LongAdder();
+
+    /** A ring of the totals at the start of each second. Idle seconds share one object. Empty until the first event. */
+    private Amount[] marks = {};
+
+    private volatile long second = Long.MIN_VALUE;
+
+    /** A number of events and their size. */
+    public record Amount(long events, long bytes) {
+        static final Amount NONE = new Amount(0, 0);
+
+        Amount plus(Amount other) {
+            return new Amount(events + other.events, bytes + other.bytes);
+        }
+
+        Amount minus(Amount other) {
+            return new Amount(events - other.events, bytes - other.bytes);
+        }
+    }
+
+    /** The last second and minute end with the last full second. */
+    public record Reading(Amount total, Amount lastSecond, Amount lastMinute) {
+        public static final Reading NONE = new Reading(Amount.NONE, Amount.NONE, Amount.NONE);
+
+        public Reading plus(Reading other) {
+            return new Reading(
+                    total.plus(other.total), lastSecond.plus(other.lastSecond), lastMinute.plus(other.lastMinute));
+        }
+
+        /** Per second over the last minute, rounded to the nearest whole number. */
+        public Amount average() {
+            return new Amount(
+                    Math.round(lastMinute.events / (double) WINDOW_SECONDS),
+                    Math.round(lastMinute.bytes / (double) WINDOW_SECONDS));
+        }
+    }
+
+    public void add(long nowMillis, long sizeBytes) {
+        if (nowMillis / 1_000 != second) {
+            advanceTo(nowMillis / 1_000);
+        }
+        events.increment();
+        bytes.add(sizeBytes);
+    }
+
+    public synchronized Reading read(long nowMillis) {
+        if (marks.length == 0) {
+            return Reading.NONE;
+        }
+        advanceTo(nowMillis / 1_000);
+        Amount last = marks[slot(second)];
+        return new Reading(
+                total(), last.minus(marks[slot(second - 1)]), last.minus(marks[slot(second - WINDOW_SECONDS)]));
+    }
+
+    /** A reading without rates. */
+    public Reading readTotal() {
+        return new Reading(total(), Amount.NONE, Amount.NONE);
+    }
+
+    /** A time slightly in the past comes from a slow thread and is ignored. A jump in either direction starts a new window. */
+    private synchronized void advanceTo(long now) {
+        Amount total = total();
+        if (marks.length == 0 || Math.abs(now - second) > WINDOW_SECONDS) {
+            marks = new Amount[WINDOW_SECONDS + 1];
+            Arrays.fill(marks, total);
+            second = now;
+        }
+        for (long next = second + 1; next <= now; next++) {
+            marks[slot(next)] = total;
+            second = next;
+        }
+    }
+
+    public Amount total() {
+        return new Amount(events.sum(), bytes.sum());
+    }
+
+    private int slot(long ofSecond) {
+        return Math.floorMod(ofSecond, marks.length);
+    }
+}

@@ -1,0 +1,20 @@
+package io.reprise.broker.model.management;
+
+import io.reprise.broker.model.endpoint.EndpointKind;
+import java.util.Map;
+
+/**
+ * A VPN's traffic since this broker began serving it. Thread-safe. Methods that name an endpoint throw {@code NOT_FOUND} if it does not
+ * exist.
+ */
+public interface VpnTraffic {
+    Map<Statistic, Long> ofVpn();
+
+    /** May wait briefly for the database to read {@link Statistic#OLDEST_SPOOLED_TIME}. */
+    Map<Statistic, Long> ofEndpoint(EndpointKind kind, String name);
+
+    /** Resets the VPN's own counters, but not those of its endpoints. */
+    void clearVpn();
+
+    void clearEndpoint(EndpointKind kind, String name);
+}

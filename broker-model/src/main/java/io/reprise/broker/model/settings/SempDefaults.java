@@ -1,0 +1,81 @@
+package io.reprise.broker.model.settings;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The SEMP v2 attributes that Reprise accepts at one value only, from {@code semp-defaults.properties}. */
+public final class SempDefaults {
+    private static final String ABSENT = "absent";
+    private static final Pattern WRITE_ONLY = Pattern.compile("(?i)password|secret|certContent");
+    private static final Pattern THRESHOLD = Pattern.compile("(\\w+)=(\\d+)");
+    private static final Properties TABLE = load();
+
+    private SempDefaults() {}
+
+    /** Returns a new list that knows the table's attributes of this kind of object. */
+    public static AttributeList listFor(String ofWhat) {
+        AttributeList list = new AttributeList(ofWhat);
+        of(ofWhat).forEach(list::declareForeign);
+        return list;
+    }
+
+    /** Returns those that SEMP shows when the object is read, as JSON values. */
+    public static Map<String, Object> readable(String ofWhat) {
+        Map<String, Object> values = new LinkedHashMap<>();
+        of(ofWhat).forEach((name, text) -> {
+            if (!text.equals(ABSENT) && !WRITE_ONLY.matcher(name).find()) {
+                values.put(name, json(text));
+            }
+        });
+        return values;
+    }
+
+    static boolean matches(String defaultText, @Nullable Object json) {
+        return !defaultText.equals(ABSENT)
+                && defaultText.equals(String.valueOf(json instanceof Map<?, ?> object ? new TreeMap<>(object) : json));
+    }
+
+    private static Map<String, String> of(String ofWhat) {
+        String prefix = ofWhat.toLowerCase(Locale.ROOT).replace(' ', '_') + ".";
+        Map<String, String> defaults = new TreeMap<>();
+        TABLE.forEach((key, value) -> {
+            if (key.toString().startsWith(prefix)) {
+                defaults.put(key.toString().substring(prefix.length()), value.toString());
+            }
+        });
+        return defaults;
+    }
+
+    private static Object json(String text) {
+        if (text.startsWith("{")) {
+            return THRESHOLD
+                    .matcher(text)
+                    .results()
+                    .collect(Collectors.toMap(member -> member.group(1), member -> Long.valueOf(member.group(2))));
+        }
+        if (text.equals("true") || text.equals("false")) {
+            return Boolean.valueOf(text);
+        }
+        return text.matches("-?\\d+") ? Long.valueOf(text) : text;
+    }
+
+    private static Properties load() {
+        try (InputStream in = SempDefaults.class.getResourceAsStream("semp-defaults.properties")) {
+            Properties table = new Properties();
+            table.load(Objects.requireNonNull(in, "semp-defaults.properties"));
+            return table;
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.reprise.broker.model.management;
+
+import io.reprise.broker.model.documentation.CheckedInDocument;
+import io.reprise.broker.model.documentation.MarkdownTable;
+import org.junit.jupiter.api.Test;
+
+class StatisticsDocumentTest {
+    @Test
+    void thePageListsEveryStatistic() {
+        MarkdownTable table = new MarkdownTable("Field", "VPN", "Endpoint", "Reset by `clearStats`", "Meaning");
+        for (Statistic each : Statistic.values()) {
+            table.row(
+                    "`" + each.attribute() + "`",
+                    mark(Statistic.ofVpns().contains(each)),
+                    mark(Statistic.ofEndpoints().contains(each)),
+                    mark(each.isResettable()),
+                    each.text());
+        }
+
+        CheckedInDocument.named("statistics.md").mustBe("""
+                # Traffic statistics
+
+                Generated from `Statistic`; do not edit. The [monitor API](monitoring.md#vpns-and-endpoints) shows these fields.
+                They restart when a broker begins serving the VPN. Bytes are counted as quotas count them, and rates are whole
+                numbers. A VPN's traffic includes direct messages and live subscribers. Replayed messages count as delivered,
+                but not as received.
+
+                """ + table);
+    }
+
+    private static String mark(boolean applies) {
+        return applies ? "yes" : "no";
+    }
+}

@@ -1,0 +1,86 @@
+package io.reprise.broker.web.management;
+
+import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.Columns;
+import io.reprise.broker.web.semp.ListQuery;
+import io.reprise.broker.web.semp.ObjectQuery;
+import io.reprise.broker.web.semp.Row;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Describes the API and the caller's access to it. SEMP tools read this before anything else. */
+@Path("SEMP/v2")
+@Produces(MediaType.APPLICATION_JSON)
+public final class AboutResource {
+    /** The SEMP version whose names are used. VMR is SEMP's word for a software broker, and the Terraform provider requires it. */
+    private static final Map<String, Object> API = new TreeMap<>(Map.of("platform", "VMR", "sempVersion", "2.36"));
+
+    private static final String ABOUT = "{api:config|monitor|action}/about";
+
+    static final Columns API_COLUMNS = Columns.none().andLike(API);
+    static final Columns USER_COLUMNS =
+            Columns.none().and("username", String.class).and("globalAccessLevel", String.class);
+    static final Columns VPN_COLUMNS =
+            Columns.none().and(VpnCall.VPN_NAME, String.class).and("accessLevel", String.class);
+
+    private final BrokerSource source;
+
+    public AboutResource(BrokerSource source) {
+        this.source = source;
+    }
+
+    @GET
+    @Path(ABOUT)
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response index(@BeanParam VpnCall call, @PathParam("api") String api) {
+        return answer(call, Columns.none(), Map.of(), call.semp().links(List.of("api", "user"), api, "about"));
+    }
+
+    @GET
+    @Path(ABOUT + "/api")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response api(@BeanParam VpnCall call, @PathParam("api") String api) {
+        return answer(call, API_COLUMNS, API, call.semp().links(List.of(), api, "about", "api"));
+    }
+
+    @GET
+    @Path(ABOUT + "/user")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response user(@BeanParam VpnCall call, @PathParam("api") String api, @Context SecurityContext caller) {
+        Map<String, Object> user = Map.of(
+                "username",
+                caller.getUserPrincipal().getName(),
+                "globalAccessLevel",
+                caller.isUserInRole(Roles.ADMIN) ? "admin" : "read-only");
+        return answer(call, USER_COLUMNS, user, call.semp().links(List.of("msgVpns"), api, "about", "user"));
+    }
+
+    @GET
+    @Path(ABOUT + "/user/msgVpns")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response vpns(@BeanParam VpnCall call, @Context SecurityContext caller) {
+        String level = caller.isUserInRole(Roles.ADMIN) ? "read-write" : "read-only";
+        List<Row> rows = source.broker().vpnNames().stream()
+                .map(name -> new Row(name, Map.of(VpnCall.VPN_NAME, name, "accessLevel", level), Map.of()))
+                .toList();
+        return ListQuery.answer(call.semp(), new RowListing(VPN_COLUMNS, rows));
+    }
+
+    private static Response answer(VpnCall call, Columns columns, Map<String, Object> data, Map<String, String> links) {
+        return ObjectQuery.read(call.semp(), columns)
+                .answer(new Row("", data, links))
+                .build();
+    }
+}

@@ -1,0 +1,48 @@
+package io.reprise.broker.web.management.vpn;
+
+import io.reprise.broker.model.management.Statistic;
+import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.management.ActionBody;
+import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.management.endpoint.EndpointCall;
+import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.SempAnswers;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.io.InputStream;
+
+/** Resets the counters that {@link Statistic} marks as resettable. */
+@Path("SEMP/v2")
+@Produces(MediaType.APPLICATION_JSON)
+@Consumes(MediaType.APPLICATION_JSON)
+public final class ClearStats {
+    private final BrokerSource source;
+
+    public ClearStats(BrokerSource source) {
+        this.source = source;
+    }
+
+    @PUT
+    @Path("action/msgVpns/{vpn}/clearStats")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
+    public Response ofVpn(@BeanParam VpnCall call, InputStream json) {
+        ActionBody.requireEmpty(call.semp(), json);
+        source.broker().administration(call.vpn()).traffic().clearVpn();
+        return SempAnswers.done(call.semp());
+    }
+
+    @PUT
+    @Path("action/msgVpns/{vpn}/{collection:queues|topicEndpoints}/{name}/clearStats")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
+    public Response ofEndpoint(@BeanParam EndpointCall call, InputStream json) {
+        ActionBody.requireEmpty(call.semp(), json);
+        source.broker().administration(call.vpn()).traffic().clearEndpoint(call.kind(), call.name());
+        return SempAnswers.done(call.semp());
+    }
+}

@@ -1,0 +1,157 @@
+package io.reprise.broker.web.management;
+
+import static io.reprise.broker.web.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.HttpServer;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TrafficStatisticsTest {
+    private static final String VPN = "msgVpns/default";
+    private static final String QUEUE = VPN + "/queues/q";
+
+    @RegisterExtension
+    final HttpServer server = new HttpServer().withQueue();
+
+    /** Sends a message of 10 bytes, including its topic. */
+    private void send(String... headers) {
+        server.as("client").post("rest/v1/default/TOPIC/t", "123456789", headers);
+    }
+
+    private Answer bind() {
+        return server.as("client").json("POST", "rest/v1/default/QUEUE/q/consumers", "{}");
+    }
+
+    private String consumer() {
+        return "rest/v1/default/QUEUE/q/consumers/" + bind().json().getString("consumerId");
+    }
+
+    private void receiveAnd(String consumer, String outcome) {
+        String token = server.as("client")
+                .json("POST", consumer + "/messages", "{'max':1,'wait':'PT20S'}")
+                .json()
+                .getJsonArray("messages")
+                .getJsonObject(0)
+                .getString("token");
+        expect(QUEUE, "txUnackedMsgCount=1");
+        server.as("client").json("POST", consumer + "/settlements", "{'" + outcome + "':['" + token + "']}");
+    }
+
+    private void expect(String object, String figures) {
+        await().untilAsserted(() -> assertThat(server.as("monitor")
+                        .get("SEMP/v2/monitor/" + object)
+                        .data()
+                        .entrySet())
+                .map(String::valueOf)
+                .contains(figures.split(" ")));
+    }
+
+    @Test
+    void countsDeliveriesAndRates() {
+        send();
+        send("Solace-Delivery-Mode", "Direct");
+        expect(QUEUE, "msgSpoolUsage=20");
+        String consumer = consumer();
+        receiveAnd(consumer, "fail");
+        receiveAnd(consumer, "fail");
+        receiveAnd(consumer, "accept");
+        server.pass(Duration.ofSeconds(1));
+
+        expect(QUEUE, "rxMsgRate=2 rxByteRate=20 txMsgRate=3 txByteRate=30 redeliveredMsgCount=2 txUnackedMsgCount=0");
+        expect(QUEUE, "msgSpoolUsage=10 msgSpoolPeakUsage=20 highestAckedMsgId=1 lowestMsgId=2 lastSpooledMsgId=2");
+        expect(VPN, "rxMsgRate=2 rxMsgCount=2 rxByteCount=20 txMsgRate=3 msgSpoolRxMsgCount=1 acknowledgedMsgs=1");
+        server.queue().endFlows();
+        expect(VPN, "txMsgCount=3 txByteCount=30");
+    }
+
+    @Test
+    void countsDiscardsAndBindFailuresByCause() {
+        server.queue().change(Map.of("rejectLowPriorityMsgEnabled", true, "maxBindCount", 1));
+        send("Solace-Priority", "0");
+        bind();
+        bind();
+        expect(QUEUE, "lowPriorityMsgCongestionDiscardedMsgCount=1 maxBindCountExceededBindFailureCount=1");
+        server.queue().change(Map.of("maxMsgSpoolUsage", 1));
+        server.as("client").post("rest/v1/default/TOPIC/t", "x".repeat(1_000_000));
+        expect(QUEUE, "maxMsgSpoolUsageExceededDiscardedMsgCount=1");
+        server.queue().change(Map.of("maxMsgSize", 1));
+        send();
+        expect(QUEUE, "maxMsgSizeExceededDiscardedMsgCount=1");
+        server.queue().change(Map.of("ingressEnabled", false, "egressEnabled", false));
+        send();
+        bind();
+        expect(QUEUE, "disabledDiscardedMsgCount=1 disabledBindFailureCount=1 bindRequestCount=3 bindSuccessCount=1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'#DEAD_MSG_QUEUE', ToDmq, 2", "'', Discarded, 0", "closed, ToDmqFailed, 0"})
+    void countsWhereDeadMessagesWent(String deadMsgQueue, String outcome, int moved) {
+        server.as("admin").json("PUT", "SEMP/v2/config/" + VPN + "/queues/closed", "{}");
+        server.queue().change(Map.of("deadMsgQueue", deadMsgQueue, "maxRedelivery", 1));
+        send();
+        receiveAnd(consumer(), "fail");
+        send("Solace-Time-To-Live-In-ms", "1");
+        server.pass(Duration.ofSeconds(2));
+
+        String counted =
+                "?where=maxTtlExpired" + outcome + "MsgCount%3E0,maxRedeliveryExceeded" + outcome + "MsgCount%3E0";
+        await().untilAsserted(() -> assertThat(server.as("monitor")
+                        .get("SEMP/v2/monitor/" + VPN + "/queues" + counted)
+                        .column("queueName"))
+                .containsExactly("q"));
+        expect(QUEUE, "deadLetteredMsgs=" + moved);
+    }
+
+    @Test
+    void clearStatsResetsOnlyTheSempCountersOfItsObject() {
+        send();
+        server.as("operator").json("PUT", "SEMP/v2/action/" + QUEUE + "/clearStats", "{}");
+        send();
+
+        expect(QUEUE, "spooledByteCount=10 msgSpoolUsage=20 acceptedMsgs=2");
+        expect(VPN, "rxMsgCount=2");
+        server.as("operator").json("PUT", "SEMP/v2/action/" + VPN + "/clearStats", "{}");
+        expect(VPN, "rxMsgCount=0 msgSpoolMsgCount=2 publishedMsgs=2");
+    }
+
+    @Test
+    void exportsMetricsPerQueue() {
+        send();
+        server.pass(Duration.ofSeconds(10));
+        send();
+        send();
+        server.pass(Duration.ofSeconds(7));
+        expect(QUEUE, "oldestSpooledTime=" + HttpServer.NOW.getEpochSecond());
+        receiveAnd(consumer(), "reject");
+        expect(QUEUE, "spooledMsgCount=2");
+
+        String labels = "{endpoint=\"q\",kind=\"queue\",vpn=\"default\"} ";
+        assertThat(server.as("monitor").get("metrics").text())
+                .contains(
+                        "reprise_endpoint_messages" + labels + "2.0",
+                        "reprise_endpoint_consumers" + labels + "1.0",
+                        "reprise_endpoint_oldest_message_age_seconds" + labels + "7.0",
+                        "reprise_endpoint_dead_lettered_total" + labels + "1.0");
+    }
+
+    @Test
+    void exportsOnlyTheDeepestQueues() {
+        IntStream.range(0, 500).forEach(n -> server.engine().createEndpoint(EndpointKind.QUEUE, "empty" + n));
+        send();
+
+        String metrics = server.as("monitor").get("metrics").text();
+
+        assertThat(metrics.lines().filter(line -> line.matches("reprise_endpoint_messages.*default.*")))
+                .hasSize(500)
+                .anyMatch(line -> line.contains("\"q\""));
+        assertThat(metrics).contains("reprise_endpoints_omitted{vpn=\"default\"} 2.0");
+    }
+}
