@@ -20,10 +20,11 @@ import org.jspecify.annotations.Nullable;
  * deleted after that class. The static methods are for the client JVM, not for in-container tests.
  */
 public class SharedBroker implements ServerSetupTask {
-    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(1);
 
     private static @Nullable TestSchema schema;
     private static @Nullable ServerManagement management;
+    private static boolean timedOut;
 
     static void prepareServer() {
         schema = TestSchema.create();
@@ -41,7 +42,11 @@ public class SharedBroker implements ServerSetupTask {
             logToFile();
             SuiteServer.install(management());
         }
-        client().awaitReady(READY_TIMEOUT);
+        // After one time-out, the remaining classes fail quickly.
+        Duration timeout = timedOut ? Duration.ofSeconds(2) : READY_TIMEOUT;
+        timedOut = true;
+        client().awaitReady(timeout);
+        timedOut = false;
     }
 
     @Override
