@@ -1,0 +1,44 @@
+package io.reprise.broker.cli;
+
+import jakarta.json.JsonObject;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Runs an action that removes many messages from a queue, and shows the shrinking backlog as progress. */
+final class BulkAction {
+    private static final long REFRESH_MILLIS = 300;
+
+    private BulkAction() {}
+
+    static JsonObject run(Session session, String queue, String action, @Nullable String selector) {
+        Semp semp = session.semp();
+        long total = backlog(semp, queue);
+        var result = CompletableFuture.supplyAsync(() -> semp.action(
+                Semp.queue(queue) + "/" + action, selector == null ? Map.of() : Map.of("selector", selector)));
+        try {
+            while (session.terminal().isInteractive() && !finishesSoon(result)) {
+                session.terminal().progress(total - backlog(semp, queue), total, "of " + total + " messages");
+            }
+        } catch (CommandFailure failure) {
+            session.terminal().note("Progress is unavailable: " + failure.getMessage());
+        }
+        try {
+            return result.join();
+        } catch (CompletionException failed) {
+            throw failed.getCause() instanceof CommandFailure failure ? failure : failed;
+        }
+    }
+
+    private static boolean finishesSoon(CompletableFuture<?> result) {
+        return result.handle((value, failure) -> true)
+                .completeOnTimeout(false, REFRESH_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    private static long backlog(Semp semp, String queue) {
+        return Fields.number(semp.monitor(Semp.queue(queue)), "spooledMsgCount");
+    }
+}

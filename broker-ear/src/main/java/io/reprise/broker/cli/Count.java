@@ -1,0 +1,15 @@
+package io.reprise.broker.cli;
+
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Converts an option to a number of at least 1. */
+final class Count implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String text) {
+        if (!text.matches("[1-9]\\d{0,8}")) {
+            throw new TypeConversionException("'" + text + "' is not a number from 1 to 999999999");
+        }
+        return Integer.valueOf(text);
+    }
+}

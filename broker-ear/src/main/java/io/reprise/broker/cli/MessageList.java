@@ -1,0 +1,48 @@
+package io.reprise.broker.cli;
+
+import jakarta.json.JsonObject;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Lists the first messages of a queue, and says so if there are more. */
+final class MessageList {
+    private static final int PREVIEW_LENGTH = 60;
+
+    @Option(
+            names = {"-n", "--count"},
+            paramLabel = "N",
+            converter = Count.class,
+            description = "List at most N messages. Default: 100.")
+    private int count = 100;
+
+    List<JsonObject> read(Session session, String queue, @Nullable String where) {
+        // Fails on a wrong password, which must not be tried twice: WildFly locks the user out after ten attempts.
+        session.semp().monitor(Semp.queue(queue));
+        List<JsonObject> messages = fetch(session.semp(), Semp.queue(queue) + "/msgs", where);
+        if (messages.size() <= count) {
+            return messages;
+        }
+        session.terminal().note("Showing the first " + count + " messages. Use --count to see more.");
+        return messages.subList(0, count);
+    }
+
+    /** Omits the content for a user who may see only the metadata. */
+    private List<JsonObject> fetch(Semp semp, String path, @Nullable String where) {
+        try {
+            return semp.list(path + "?content=true", where, count + 1L);
+        } catch (CommandFailure failure) {
+            if (failure.exitCode() != ExitCode.DENIED) {
+                throw failure;
+            }
+            return semp.list(path, where, count + 1L);
+        }
+    }
+
+    static String preview(JsonObject message) {
+        String text = Fields.text(message, "payloadPreview");
+        return text.codePointCount(0, text.length()) <= PREVIEW_LENGTH
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, PREVIEW_LENGTH)) + "...";
+    }
+}

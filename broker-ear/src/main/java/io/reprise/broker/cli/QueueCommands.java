@@ -1,0 +1,177 @@
+package io.reprise.broker.cli;
+
+import jakarta.json.JsonObject;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "queue", description = "List, inspect, create and delete queues.")
+record QueueCommands(Session session) {
+
+    @Command(description = "List the queues, largest backlog first.")
+    void list(
+            @Option(
+                            names = "--where",
+                            paramLabel = "CONDITION",
+                            description = "A filter, such as 'queueName==orders*'.")
+                    @Nullable
+                    String where) {
+        List<JsonObject> queues = session.semp().list("/queues", where, Long.MAX_VALUE);
+        queues.sort(Comparator.comparingLong(queue -> -Fields.number(queue, "spooledMsgCount")));
+        session.print(
+                queues,
+                new Table()
+                        .column("QUEUE", "queueName")
+                        .column("MESSAGES", "spooledMsgCount")
+                        .column("IN FLIGHT", "inFlightMsgCount")
+                        .column("CONSUMERS", "bindCount")
+                        .column("REDELIVERED", "redeliveredMsgs")
+                        .column("NOTE", QueueCommands::problem));
+    }
+
+    private static String problem(JsonObject queue) {
+        if (!queue.getBoolean("egressEnabled")) {
+            return "delivery disabled";
+        }
+        if (!queue.getBoolean("ingressEnabled")) {
+            return "publishing disabled";
+        }
+        if (Fields.number(queue, "maxRedeliveryExceededMsgs") > 0) {
+            return Fields.messages(queue, "maxRedeliveryExceededMsgs") + " failed; see 'reprise dead list'";
+        }
+        return Fields.number(queue, "spooledMsgCount") > 0 && Fields.number(queue, "bindCount") == 0
+                ? "no consumer"
+                : "";
+    }
+
+    @Command(description = "Show a queue with its subscriptions and consumers. --json has every attribute.")
+    void show(@Parameters(paramLabel = "QUEUE") String name) {
+        JsonObject queue = session.semp().monitor(Semp.queue(name));
+        List<JsonObject> subscriptions = session.semp().list(Semp.queue(name) + "/subscriptions");
+        List<JsonObject> flows = session.semp().list(Semp.queue(name) + "/txFlows");
+        session.print(Fields.with(Fields.with(queue, "subscriptions", subscriptions), "txFlows", flows), () -> {
+            new Table()
+                    .column("Queue", "queueName")
+                    .column("Messages", "spooledMsgCount")
+                    .column("In flight", "inFlightMsgCount")
+                    .column("Delayed", "delayedMsgCount")
+                    .column("Bytes", "spooledBytes")
+                    .column("Quota (MB)", "maxMsgSpoolUsage")
+                    .column("Access type", "accessType")
+                    .column("Permission", "permission")
+                    .column(
+                            "Delivery limit",
+                            row -> Fields.number(row, "maxRedelivery") == 0
+                                    ? "none"
+                                    : Fields.text(row, "maxRedelivery"))
+                    .column("Dead message queue", "deadMsgQueue")
+                    .column("Replay", "replayState")
+                    .column("Note", QueueCommands::problem)
+                    .describe(queue, session.terminal());
+            new Table().column("SUBSCRIPTION", "subscriptionTopic").append(subscriptions, session.terminal());
+            new Table()
+                    .column("CONSUMER", "clientName")
+                    .column("STATE", "activityState")
+                    .column("UNACKNOWLEDGED", "unackedMsgCount")
+                    .column("SELECTOR", "selector")
+                    .append(flows, session.terminal());
+        });
+    }
+
+    @Command(description = "Create a queue that accepts and delivers messages.")
+    void create(
+            @Parameters(paramLabel = "QUEUE") String name,
+            @Option(
+                            names = "--set",
+                            paramLabel = "NAME=VALUE",
+                            description = "A queue attribute, such as maxRedelivery=5 or permission=consume.")
+                    @Nullable
+                    Map<String, String> settings) {
+        Map<String, Object> attributes = new HashMap<>(Map.of("ingressEnabled", true, "egressEnabled", true));
+        if (settings != null) {
+            settings.forEach((attribute, value) -> attributes.put(attribute, typed(attribute, value)));
+        }
+        if (attributes.put("queueName", name) != null) {
+            throw ExitCode.USAGE.failure("The queue's name is the argument QUEUE and cannot be given with --set.");
+        }
+        session.print(session.semp().create("/queues", attributes), "Created queue " + name + ".");
+    }
+
+    private static Object typed(String attribute, String value) {
+        // These two hold names, which may look like numbers.
+        if (attribute.equals("owner") || attribute.equals("deadMsgQueue")) {
+            return value;
+        }
+        if (value.matches("(?i)true|false")) {
+            return Boolean.valueOf(value);
+        }
+        return value.matches("-?\\d{1,18}") ? Long.valueOf(value) : value;
+    }
+
+    @Command(description = "Delete a queue and its messages.")
+    void delete(@Parameters(paramLabel = "QUEUE") String name) {
+        JsonObject queue = session.semp().monitor(Semp.queue(name));
+        session.confirm("This deletes queue " + name + " and its " + Fields.messages(queue, "spooledMsgCount") + ".");
+        session.semp().delete(Semp.queue(name));
+        session.print(Fields.object(Map.of("queueName", name, "deleted", true)), "Deleted queue " + name + ".");
+    }
+
+    @Command(description = "Subscribe a queue to topics. Quote filters that contain > or *.")
+    void subscribe(
+            @Parameters(index = "0", paramLabel = "QUEUE") String name,
+            @Parameters(index = "1..*", arity = "1..*", paramLabel = "FILTER") List<String> filters) {
+        for (String filter : filters) {
+            session.semp().put(subscription(name, filter));
+            session.print(
+                    Fields.object(Map.of("queueName", name, "subscriptionTopic", filter)),
+                    "Subscribed " + name + " to " + filter);
+        }
+    }
+
+    @Command(description = "Remove a subscription. The queue keeps its messages.")
+    void unsubscribe(@Parameters(paramLabel = "QUEUE") String name, @Parameters(paramLabel = "FILTER") String filter) {
+        session.semp().delete(subscription(name, filter));
+        session.print(
+                Fields.object(Map.of("queueName", name, "subscriptionTopic", filter)),
+                "Unsubscribed " + name + " from " + filter);
+    }
+
+    private static String subscription(String queue, String filter) {
+        return Semp.queue(queue) + "/subscriptions/" + BrokerHttp.encode(filter);
+    }
+
+    @Command(description = "List a queue's messages without consuming them.")
+    void browse(@Parameters(paramLabel = "QUEUE") String name, @Mixin MessageList messages) {
+        session.print(
+                messages.read(session, name, null),
+                new Table()
+                        .column("ID", "msgId")
+                        .time("RECEIVED", "spooledTime")
+                        .column("TOPIC", "topic")
+                        .column("STATE", "state")
+                        .column("DELIVERIES", "deliveryCount")
+                        .column("PAYLOAD", MessageList::preview));
+    }
+
+    @Command(description = "Delete a queue's messages, except those in flight.")
+    void purge(
+            @Parameters(paramLabel = "QUEUE") String name,
+            @Option(names = "--selector", paramLabel = "SELECTOR", description = "Delete only the messages that match.")
+                    @Nullable
+                    String selector) {
+        if (selector != null && selector.isBlank()) {
+            throw ExitCode.USAGE.failure("The selector is empty. Omit it to delete all messages.");
+        }
+        JsonObject queue = session.semp().monitor(Semp.queue(name));
+        session.confirm("This deletes " + (selector == null ? "" : "up to ") + Fields.messages(queue, "spooledMsgCount")
+                + " from queue " + name + ".");
+        JsonObject result = BulkAction.run(session, name, "deleteMsgs", selector);
+        session.print(result, "Deleted " + Fields.messages(result, "deletedMsgCount") + ".");
+    }
+}

@@ -1,0 +1,97 @@
+package io.reprise.broker.cli;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** Entry point: builds the command tree, and turns failures into one line and an exit code. */
+@Command(name = "reprise", description = "Manage a Reprise broker, and send and receive messages.")
+public final class Reprise {
+    private Reprise() {}
+
+    public static void main(String[] arguments) {
+        // System.out would hide write errors, and consume must not acknowledge what it could not write.
+        var terminal = new Terminal(System.in, new FileOutputStream(FileDescriptor.out), System.err, System.console());
+        System.exit(run(arguments, System.getenv(), terminal));
+    }
+
+    /** Runs one command on the given streams, without prompts, and returns its exit code. */
+    public static int run(
+            String[] arguments, Map<String, String> environment, InputStream in, OutputStream out, OutputStream err) {
+        return run(arguments, environment, new Terminal(in, out, err, null));
+    }
+
+    private static int run(String[] arguments, Map<String, String> environment, Terminal terminal) {
+        // The JVM decodes arguments by the locale, and replaces the bytes that it cannot decode.
+        if (Stream.of(arguments).anyMatch(argument -> argument.contains("\uFFFD"))) {
+            terminal.note(
+                    "reprise: An argument is not valid text in this locale. Use UTF-8, for example with LC_ALL=C.UTF-8.");
+            return ExitCode.USAGE.value();
+        }
+        try (var session = new Session(environment, terminal)) {
+            return commands(session)
+                    .setExpandAtFiles(false)
+                    .setUsageHelpWidth(100)
+                    .registerConverter(Duration.class, Durations::parse)
+                    .registerConverter(LogPosition.class, LogPosition::parse)
+                    .setOut(terminal.helpWriter())
+                    .setParameterExceptionHandler((invalid, unused) -> {
+                        terminal.note("reprise: %s. See '%s --help'."
+                                .formatted(
+                                        invalid.getMessage(),
+                                        invalid.getCommandLine()
+                                                .getCommandSpec()
+                                                .qualifiedName()));
+                        return ExitCode.USAGE.value();
+                    })
+                    .setExecutionExceptionHandler((thrown, command, parsed) -> {
+                        if (!(thrown instanceof CommandFailure failure)) {
+                            throw thrown;
+                        }
+                        // A reader such as head closes the pipe on purpose.
+                        if (!"Cannot write the output: Broken pipe".equals(failure.getMessage())) {
+                            terminal.note("reprise: " + failure.getMessage());
+                        }
+                        return failure.exitCode().value();
+                    })
+                    .execute(arguments.length == 0 ? new String[] {"--help"} : arguments);
+        }
+    }
+
+    private static CommandLine commands(Session session) {
+        var root = new CommandLine(new Reprise()).addMixin("options", session);
+        root.addSubcommand(new StatusCommand(session))
+                .addSubcommand(new QueueCommands(session))
+                .addSubcommand(new PublishCommand(session))
+                .addSubcommand(new ConsumeCommand(session))
+                .addSubcommand(new WatchCommand(session))
+                .addSubcommand(new SnapshotCommand(session))
+                .addSubcommand(new ReplayCommands(session))
+                .addSubcommand(new LogCommands(session))
+                .addSubcommand(new DeadLetterCommands(session))
+                .addSubcommand(new DefinitionCommands(session))
+                .addSubcommand(new Completion(root));
+        root.getCommandSpec()
+                .usageMessage()
+                .exitCodeListHeading("Exit codes:%n")
+                .exitCodeList(ExitCode.descriptions());
+        return root;
+    }
+
+    @Command(
+            name = "completion",
+            description = "Print a completion script for bash or zsh: source <(reprise completion)")
+    private record Completion(CommandLine root) implements Runnable {
+        @Override
+        public void run() {
+            root.getOut().println(AutoComplete.bash("reprise", root));
+        }
+    }
+}

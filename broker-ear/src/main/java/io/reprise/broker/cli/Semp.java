@@ -1,0 +1,67 @@
+package io.reprise.broker.cli;
+
+import jakarta.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The management API of one VPN. Paths are relative to the VPN, and results are the envelope's {@code data}. */
+record Semp(BrokerHttp http, String vpn) {
+    private static final int PAGE_SIZE = 100;
+
+    static String queue(String name) {
+        return "/queues/" + BrokerHttp.encode(name);
+    }
+
+    JsonObject monitor(String path) {
+        return Fields.child(http.get(path("monitor", path)), "data");
+    }
+
+    JsonObject create(String collection, Map<String, ?> attributes) {
+        return Fields.child(http.send("POST", path("config", collection), attributes), "data");
+    }
+
+    void put(String path) {
+        http.send("PUT", path("config", path), Map.of());
+    }
+
+    void delete(String path) {
+        http.delete(path("config", path));
+    }
+
+    JsonObject action(String path, Map<String, ?> fields) {
+        return Fields.child(http.send("PUT", path("action", path), fields), "data");
+    }
+
+    List<JsonObject> list(String collection) {
+        return list(collection, null, Long.MAX_VALUE);
+    }
+
+    /** Follows cursors rather than links, which may name another host behind a proxy. */
+    List<JsonObject> list(String collection, @Nullable String where, long limit) {
+        String query = path("monitor", collection)
+                + (collection.contains("?") ? "&" : "?")
+                + (where == null ? "" : "where=" + BrokerHttp.encode(where) + "&");
+        List<JsonObject> rows = new ArrayList<>();
+        String cursor = "";
+        do {
+            JsonObject page = http.get(query + "count=" + Math.min(PAGE_SIZE, limit - rows.size())
+                    + (cursor.isEmpty() ? "" : "&cursor=" + BrokerHttp.encode(cursor)));
+            rows.addAll(Fields.rows(page, "data"));
+            cursor = Fields.text(Fields.child(Fields.child(page, "meta"), "paging"), "cursorQuery");
+        } while (!cursor.isEmpty() && rows.size() < limit);
+        return rows;
+    }
+
+    JsonObject replayLog() {
+        return list("/replayLogs").stream()
+                .findFirst()
+                .orElseThrow(() -> ExitCode.NOT_FOUND.failure(
+                        "VPN '" + vpn + "' has no replay log. Create one with 'reprise log create'."));
+    }
+
+    private String path(String api, String path) {
+        return "/SEMP/v2/" + api + "/msgVpns/" + BrokerHttp.encode(vpn) + path;
+    }
+}

@@ -1,0 +1,55 @@
+package io.reprise.broker.cli;
+
+import jakarta.json.JsonObject;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "snapshot", description = "Print a topic's last value, or list the topics that have one.")
+final class SnapshotCommand implements Runnable {
+    @Parameters(arity = "0..1", paramLabel = "TOPIC")
+    private @Nullable String topic;
+
+    @Option(
+            names = "--history",
+            paramLabel = "N",
+            converter = Count.class,
+            description = "Print the last N messages instead.")
+    private @Nullable Integer history;
+
+    private final Session session;
+
+    SnapshotCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public void run() {
+        if (topic != null) {
+            print(topic);
+        } else if (history != null) {
+            throw ExitCode.USAGE.failure("--history needs a TOPIC.");
+        } else {
+            session.print(
+                    session.semp().list("/snapshots"),
+                    new Table()
+                            .column("TOPIC", "subject")
+                            .time("UPDATED", "spooledTime")
+                            .column("VALUE", MessageList::preview));
+        }
+    }
+
+    private void print(String subject) {
+        JsonObject result = session.http()
+                .get("/rest/consume?vpn=" + BrokerHttp.encode(session.vpn()) + "&subject=" + BrokerHttp.encode(subject)
+                        + (history == null ? "" : "&history=" + history));
+        List<JsonObject> messages = Fields.rows(result, "messages");
+        if (messages.isEmpty()) {
+            throw ExitCode.NOT_FOUND.failure("Topic " + subject + " has no snapshot.");
+        }
+        session.print(
+                result, () -> messages.forEach(message -> session.terminal().payload(Fields.text(message, "content"))));
+    }
+}

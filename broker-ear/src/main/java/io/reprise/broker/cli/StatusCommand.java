@@ -1,0 +1,66 @@
+package io.reprise.broker.cli;
+
+import jakarta.json.JsonObject;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+
+@Command(
+        name = "status",
+        description = "Show health, totals and active alarms. Exits with 4 if the broker is not ready.")
+record StatusCommand(Session session) implements Callable<Integer> {
+
+    @Override
+    public Integer call() {
+        Response response = session.http().send("GET", "/health", Map.of(), null);
+        JsonObject health = Fields.parse(response.body())
+                .filter(body -> body.containsKey("checks"))
+                .orElseThrow(response::failure);
+        boolean ready = response.status() == 200;
+        Map<String, Object> fields = new LinkedHashMap<>(health);
+        try {
+            fields.put("alarms", session.semp().list("/alarms", "active==true", Long.MAX_VALUE));
+            fields.put("vpn", session.semp().monitor(""));
+        } catch (CommandFailure failure) {
+            if (ready) {
+                throw failure;
+            }
+            session.terminal().note("Statistics are unavailable: " + failure.getMessage());
+        }
+        JsonObject status = Fields.object(fields);
+        session.print(status, () -> describe(status));
+        return ready ? 0 : ExitCode.UNAVAILABLE.value();
+    }
+
+    private void describe(JsonObject status) {
+        Terminal terminal = session.terminal();
+        terminal.line("Reprise is " + Fields.text(status, "status") + ".");
+        new Table()
+                .column("CHECK", "name")
+                .column("STATUS", "status")
+                .column("DETAIL", check -> Fields.text(check, "status").equals("UP") ? "" : Fields.text(check, "data"))
+                .append(Fields.rows(status, "checks"), terminal);
+        if (status.containsKey("vpn")) {
+            new Table()
+                    .column("VPN", "msgVpnName")
+                    .column("STATE", "state")
+                    .column("MESSAGES", "spooledMsgCount")
+                    .column("BYTES", "spooledBytes")
+                    .column("IN FLIGHT", "inFlightMsgCount")
+                    .column("REPLAYS", "runningReplays")
+                    .append(List.of(Fields.child(status, "vpn")), terminal);
+        }
+        for (JsonObject alarm : Fields.rows(status, "alarms")) {
+            terminal.line("");
+            new Table()
+                    .column("Alarm", "alarmName")
+                    .column("Subject", "subject")
+                    .time("Since", "since")
+                    .column("Detail", "detail")
+                    .column("Remedy", "whatToDo")
+                    .describe(alarm, terminal);
+        }
+    }
+}

@@ -1,0 +1,249 @@
+package io.reprise.broker.it.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.it.process.FreePort;
+import io.reprise.broker.it.suite.SharedBroker;
+import jakarta.json.JsonObject;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.zip.ZipFile;
+import org.awaitility.core.ThrowingRunnable;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.as.arquillian.api.ServerSetup;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@ArquillianTest
+@ServerSetup(SharedBroker.class)
+@RunAsClient
+class CliIT {
+    private final Cli cli = new Cli("admin");
+
+    @Deployment(testable = false)
+    static WebArchive application() {
+        return ShrinkWrap.create(WebArchive.class, "cli.war").addClass(PaymentBean.class);
+    }
+
+    @Test
+    void operatorFindsFailedMessagesRetriesThemAndReplaysTheLastHour() {
+        Cli operator = new Cli("operator");
+        eventually(
+                () -> assertThat(operator.run("queue show payments").ok()).contains("payments/>", "active-consumer"));
+        cli.run("log create").ok();
+        cli.run("publish payments/eu 10").ok();
+
+        eventually(() -> assertThat(operator.run("status").ok()).startsWith("Reprise is UP."));
+        eventually(() -> assertThat(operator.run("queue list").ok()).containsPattern("payments .* 1 message failed"));
+        assertThat(cli.run("dead list payments").ok())
+                .contains("redelivery", "java.lang.IllegalStateException: The ledger is offline");
+        assertThat(operator.run("dead list").ok()).contains("payments").doesNotContain("ledger");
+        cli.run("queue create", "other,1").ok();
+        assertThat(operator.rows("dead list other,1")).isEmpty();
+        assertThat(operator.run("dead retry other,1").ok()).isEqualTo("Retried 0 messages.\n");
+        assertThat(operator.run("dead retry other,1 --id "
+                                + operator.rows("dead list").get(0).get("msgId"))
+                        .failed(1))
+                .contains("payments");
+        assertThat(operator.run("dead retry payments").ok()).isEqualTo("Retried 1 message.\n");
+        eventually(() -> assertThat(operator.object("queue show payments").getInt("acknowledgedMsgs"))
+                .isEqualTo(1));
+        assertThat(operator.run("replay start payments --from 1h --wait").ok())
+                .isEqualTo("Replayed 1 message to payments.\n");
+        eventually(() -> assertThat(operator.run("replay status").ok()).containsPattern("payments +complete"));
+    }
+
+    @Test
+    void replayWarnsOfLossAndCanBeCancelled() {
+        useNewVpn("cli-replay");
+        cli.run("queue create q").ok();
+        cli.run("publish --queue q unlogged").ok();
+        assertThat(cli.run("log show").failed(5)).contains("reprise log create");
+        cli.run("log create all --quota 5").ok();
+        cli.pipe("a\nb\nc", "publish --queue q").ok();
+        String second = cli.rows("queue browse q").get(2).getString("replicationGroupMsgId");
+
+        for (String from : List.of("beginning", "1h30m", "PT1H", "-PT1H", "2 days ago")) {
+            assertThat(cli.run("replay start q --dry-run --from", from).ok())
+                    .contains("deliver 3 messages and remove 4");
+        }
+        assertThat(cli.run("replay start q --dry-run --from", second).ok()).contains("deliver 1 message");
+        assertThat(cli.run("replay start q --dry-run --to", second).ok()).contains("deliver 2 messages");
+        assertThat(cli.run("replay start q --from 60").failed(2)).contains("with a unit");
+        assertThat(cli.run("log trim --yes --older-than 1M").failed(2)).contains("minutes or months");
+        assertThat(cli.run("replay start q").failed(2)).contains("1 message not in the log would be lost", "--yes");
+        assertThat(cli.object("replay status q").getInt("replayStartCount")).isZero();
+        cli.run("replay start q --yes").ok();
+        cli.run("replay cancel q").ok();
+        assertThat(cli.run("consume q -n 4").ok()).isEqualTo("unlogged\na\nb\nc\n");
+
+        cli.run("log trim --before", second).failed(2);
+        assertThat(cli.run("log trim --yes --older-than 7d").ok()).isEqualTo("Trimmed 0 messages.\n");
+        assertThat(cli.run("log trim --yes --before", second).ok()).isEqualTo("Trimmed 1 message.\n");
+        assertThat(cli.run("log show").ok()).containsPattern("Messages: +2").contains("of 5 MB");
+    }
+
+    @Test
+    void namesBodiesAndPropertiesArriveUnchanged(@TempDir Path directory) throws IOException {
+        cli.run("queue create für/eu+1 --set maxRedelivery=3 --set owner=7").ok();
+        cli.run("queue subscribe für/eu+1 text/>").ok();
+        cli.run("publish --ttl 1m -p", "city=東京; type=bool", "text//../a b;c?d%", "@grüß")
+                .ok();
+        cli.run(
+                        "publish text/bytes --file",
+                        Files.write(directory.resolve("b"), new byte[] {0, -1, 10})
+                                .toString())
+                .ok();
+        cli.pipe("\uFEFFone\r\n\r\n\033[2Jtwo", "publish text/lines").ok();
+
+        assertThat(cli.run("queue browse für/eu+1").ok())
+                .contains("\\u001b[2Jtwo")
+                .doesNotContain("\033");
+        JsonObject first = cli.object("consume für/eu+1 -n 1");
+        assertThat(first.getString("destination")).isEqualTo("/TOPIC/text//../a b;c?d%");
+        assertThat(first.getString("body")).isEqualTo("@grüß");
+        assertThat(first.getInt("timeToLiveMillis")).isEqualTo(60_000);
+        assertThat(first.getJsonObject("properties").getString("city")).isEqualTo("東京; type=bool");
+        assertThat(cli.run("consume für/eu+1 -n 3").ok()).isEqualTo("AP8K\none\n\033[2Jtwo\n");
+        cli.run("queue unsubscribe für/eu+1 text/>").ok();
+        cli.run("publish text/late x").ok();
+        assertThat(cli.run("consume für/eu+1 -n 1 --timeout 0s").failed(1)).contains("0 of 1");
+    }
+
+    @Test
+    void failedOutputLosesNoMessageAndFailedInputNamesTheLine() throws IOException {
+        cli.run("queue create piped").ok();
+        OutputStream closed = OutputStream.nullOutputStream();
+        closed.close();
+
+        assertThat(cli.run(new byte[] {'a', '\n', -28, '\n', 'c'}, closed, "publish -q piped")
+                        .failed(1))
+                .contains("line 2, with 1 published");
+        assertThat(cli.run(new byte[0], closed, "consume piped").failed(1)).contains("Cannot write");
+        assertThat(cli.object("consume piped -n 1").getInt("deliveryCount")).isEqualTo(1);
+    }
+
+    @Test
+    void longListsArePagedAndDestructiveCommandsNeedConfirmation() {
+        cli.run("queue create long").ok();
+        cli.pipe("m\n".repeat(102), "publish -q long").ok();
+        cli.run("publish -q long x -p k=v").ok();
+
+        assertThat(cli.run("queue purge long").failed(2)).contains("103 messages", "--yes");
+        cli.run("queue purge long --yes --selector", "").failed(2);
+        cli.run("queue delete long").failed(2);
+        assertThat(cli.run("queue browse long").err()).contains("first 100");
+        assertThat(cli.rows("queue browse long -n 500")).hasSize(103).doesNotHaveDuplicates();
+        assertThat(cli.run("queue purge long -y --selector k='v'").ok()).isEqualTo("Deleted 1 message.\n");
+        cli.run("--yes queue delete long").ok();
+        cli.run("queue show long").failed(5);
+    }
+
+    @Test
+    void watchPrintsTheSnapshotAndThenUpdates() {
+        cli.run("snapshot /cli/price").failed(5);
+        cli.run("publish --retain /cli/price 142").ok();
+        assertThat(cli.run("snapshot /cli/price").ok()).isEqualTo("142\n");
+        assertThat(cli.run("snapshot").ok()).containsPattern("/cli/price .* 142");
+
+        var out = new ByteArrayOutputStream();
+        var watch = CompletableFuture.supplyAsync(() -> cli.run(new byte[0], out, "watch /cli/> -n 2"));
+        eventually(() -> assertThat(out.size()).isPositive());
+        cli.run("publish --retain /cli/price 143").ok();
+
+        assertThat(watch.join().ok()).isEqualTo("SNAPSHOT    /cli/price  142\nUPDATE      /cli/price  143\n");
+        assertThat(cli.run("snapshot /cli/price --history 2").ok()).isEqualTo("142\n143\n");
+    }
+
+    @Test
+    void definitionsArePlannedBeforeTheyChangeAnything() {
+        useNewVpn("cli-definitions");
+        cli.run("queue create kept --set maxRedelivery=77").ok();
+        String edited = cli.run("definitions export").ok().replace("77", "78");
+        cli.run("queue create extra").ok();
+        cli.run("publish -q extra x").ok();
+
+        assertThat(cli.pipe(edited, "definitions plan -").ok()).contains("maxRedelivery: 77 -> 78");
+        assertThat(cli.pipe(edited, "definitions apply -").failed(2)).contains("1 to change");
+        assertThat(cli.pipe(edited, "definitions apply - --prune --yes").failed(1))
+                .contains("extra");
+        assertThat(cli.pipe(edited, "definitions apply - --prune --prune-messages --yes")
+                        .ok())
+                .contains("1 changed, 1 deleted", "deletes 1 message");
+        assertThat(cli.run("definitions export").ok()).isEqualTo(edited);
+    }
+
+    @Test
+    void connectionProblemsGiveOneLineAndTheirOwnExitCode() {
+        assertThat(new Cli("guest")
+                        .with("REPRISE_PASSWORD", "mistyped")
+                        .run("status")
+                        .failed(3))
+                .contains("wrong user name, password")
+                .doesNotContain("mistyped");
+        assertThat(new Cli("admin").with("REPRISE_PASSWORD", "").run("status").failed(2))
+                .contains("REPRISE_PASSWORD");
+        assertThat(new Cli("monitor").run("queue create denied").failed(3)).contains("Access denied", "role");
+        assertThat(cli.run("publish t x --url 127.0.0.1:" + FreePort.any()).failed(4))
+                .contains("Cannot reach");
+        assertThat(cli.run("status --url " + SharedBroker.httpUri() + "/other").failed(4))
+                .contains("Check the URL");
+        assertThat(cli.run("queue").failed(2)).contains("reprise queue --help");
+        for (String path : List.of("", "/reprise/", "/reprise/console/#/queues")) {
+            assertThat(cli.rows("queue list --url " + SharedBroker.httpUri() + path))
+                    .isNotEmpty();
+        }
+    }
+
+    @Test
+    void shippedLauncherWorksThroughALinkAndClosesItsConsumerWhenTerminated(@TempDir Path directory) throws Exception {
+        Path installed = Files.createDirectory(directory.resolve("with space"));
+        try (var zip =
+                new ZipFile(Cli.DISTRIBUTION.resolve("reprise-server.zip").toFile())) {
+            for (String name : List.of("reprise", "reprise-cli.jar")) {
+                Files.copy(zip.getInputStream(zip.getEntry(name)), installed.resolve(name));
+            }
+        }
+        Path link = Files.createSymbolicLink(directory.resolve("reprise"), installed.resolve("reprise"));
+        cli.run("queue create launched").ok();
+        cli.run("publish -q launched grüß").ok();
+        var builder = new ProcessBuilder("sh", link.toString(), "consume", "launched").redirectErrorStream(true);
+        builder.environment().putAll(cli.environment);
+
+        Process process = builder.start();
+        try {
+            assertThat(process.inputReader(UTF_8).readLine()).isEqualTo("grüß");
+        } finally {
+            process.destroy();
+        }
+        process.waitFor();
+
+        eventually(() -> assertThat(cli.object("queue show launched").getInt("bindCount"))
+                .isZero());
+        assertThat(cli.run("completion").ok()).contains("complete -F", "--dry-run");
+    }
+
+    private void useNewVpn(String name) {
+        cli.with("REPRISE_VPN", name)
+                .pipe(
+                        "{\"definitionsVersion\":1,\"msgVpns\":[{\"msgVpnName\":\"" + name + "\"}]}",
+                        "definitions apply -")
+                .ok();
+    }
+
+    private static void eventually(ThrowingRunnable assertion) {
+        await().atMost(Duration.ofSeconds(45)).pollDelay(Duration.ZERO).untilAsserted(assertion);
+    }
+}
