@@ -3,6 +3,7 @@ package io.reprise.broker.engine.routing;
 import io.reprise.broker.engine.client.ClientTally;
 import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.live.LiveStore;
 import io.reprise.broker.engine.live.LiveStore.DirectSnapshot;
 import io.reprise.broker.engine.live.LiveStore.Ready;
@@ -44,7 +45,7 @@ final class LiveOperations implements LiveStore {
 
     @Override
     public void promote(Message direct, ClientTally client) {
-        if (core.routing().match(direct.topic()).isEmpty()) {
+        if (!isAttracted(direct)) {
             return;
         }
         boolean waits = core.directory().vpn().settings().promotionPolicy() == PromotionPolicy.BACKPRESSURE;
@@ -96,5 +97,16 @@ final class LiveOperations implements LiveStore {
     @Override
     public long promotionDiscards() {
         return core.counters().promotionDiscards.sum();
+    }
+
+    /** A matching id without an endpoint is the replay log. */
+    private boolean isAttracted(Message direct) {
+        for (long id : core.routing().match(direct.topic()).toArray()) {
+            EndpointConfig endpoint = core.directory().byId(id);
+            if (endpoint == null || endpoint.takesDirect()) {
+                return true;
+            }
+        }
+        return false;
     }
 }
