@@ -75,6 +75,7 @@
     <version.openapi.generator>7.25.0</version.openapi.generator>
     <version.jackson>2.19.2</version.jackson>
     <version.awaitility>4.3.0</version.awaitility>
+    <version.hivemq-client>1.4.2</version.hivemq-client>
     <version.archunit>1.5.0</version.archunit>
     <version.arquillian>1.10.2.Final</version.arquillian>
     <version.jboss.logging>3.6.1.Final</version.jboss.logging>
@@ -364,6 +365,12 @@
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${version.assertj}</version>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.hivemq</groupId>
+        <artifactId>hivemq-mqtt-client</artifactId>
+        <version>${version.hivemq-client}</version>
         <scope>test</scope>
       </dependency>
       <dependency>

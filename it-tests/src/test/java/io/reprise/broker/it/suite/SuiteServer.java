@@ -6,6 +6,7 @@ import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.server.ServerSettings;
+import io.reprise.broker.it.wire.Listeners;
 import java.nio.file.Path;
 
 /** The server configuration that the test applications expect, on the shared server and on those that tests kill. */
@@ -20,6 +21,7 @@ public final class SuiteServer {
                         .with(datasource("Audit", ApplicationDatasource.Kind.LAST_RESOURCE, schema)))
                 .withDatabase(schema.jdbcUrl() + "?" + ServerSettings.JDBC_OPTIONS, schema.user(), schema.password())
                 .withJavaOptions(JavaProcess.serverOptions())
+                .withProperties(Listeners.onFreePort("mqtt"))
                 .withProperty("reprise.web.push.allowedTargets", "127.0.0.1")
                 // Recovery otherwise waits 20 seconds before it rolls back a branch that has no commit record.
                 .withProperty("JTAEnvironmentBean.orphanSafetyInterval", "3000")
