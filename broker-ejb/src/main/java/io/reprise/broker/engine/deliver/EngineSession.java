@@ -294,6 +294,7 @@ final class EngineSession implements DeliverySession {
     @Override
     public void cancelWait() {
         handOver.stopWaiting(this);
+        unpark(); // a blocking receive on this session must register again
     }
 
     @Override
@@ -311,12 +312,13 @@ final class EngineSession implements DeliverySession {
 
     /** Something may be there for it, or its flow has ended. Any thread; never under the dispatch's monitor. */
     void signal() {
-        signalled = true;
-        Thread waiter = parked;
-        if (waiter != null) {
-            LockSupport.unpark(waiter);
-        }
+        unpark();
         runWakeUp();
+    }
+
+    private void unpark() {
+        signalled = true;
+        LockSupport.unpark(parked);
     }
 
     private void runWakeUp() {

@@ -75,6 +75,11 @@ final class LinkReceiver implements RemoteReceiver {
     }
 
     @Override
+    public void requestOne() {
+        receiver.requestOne();
+    }
+
+    @Override
     public int revokeCredit() {
         return receiver.revokeCredit();
     }

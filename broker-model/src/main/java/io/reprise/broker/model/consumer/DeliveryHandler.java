@@ -4,10 +4,10 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.FlowEnd;
 import java.time.Duration;
 
-/** The callbacks of a {@link Receiver}. They run on its executor, one at a time and in order, with no broker lock held. */
+/** The callbacks of a {@link Receiver}. They run on its executor or in {@link Receiver#requestOne}, one at a time and in order, with no broker lock held. */
 public interface DeliveryHandler {
 
-    /** Passes on the next message, which has used one credit. If this throws, the delivery fails and {@link #onError} follows. */
+    /** Passes on the next message, which has used one credit. If this throws, the delivery fails, {@link #onError} follows, and credit is left for the retry. */
     void onDelivery(Delivery delivery);
 
     /** The broker ended the flow. Called once, even without credit; on any thread if the executor has stopped. The receiver must still be closed. */

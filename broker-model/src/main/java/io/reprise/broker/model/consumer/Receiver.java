@@ -7,7 +7,7 @@ import java.util.concurrent.Executor;
 
 /**
  * The consumer SPI: pushes the messages of a {@link Flow} to a {@link DeliveryHandler}, one per credit. It starts without credit and holds
- * no thread while it waits. Thread-safe; only {@link #present} can block.
+ * no thread while it waits. Thread-safe; only {@link #present} and {@link #requestOne} can block.
  *
  * <p>Deliveries are settled by {@link Delivery#token}. To accept several atomically, or together with publishes, use a {@link
  * io.reprise.broker.model.publish.WorkUnit}.
@@ -31,6 +31,9 @@ public interface Receiver extends AutoCloseable {
 
     /** Allows more deliveries. The total saturates at {@link Integer#MAX_VALUE}, which means unlimited. */
     void addCredit(int messages);
+
+    /** Sets the credit to one. An idle receiver runs on the calling thread, which saves a thread switch but may block. */
+    void requestOne();
 
     /** Revokes the unused credit and returns its amount. A delivery that has already used its credit still arrives. */
     int revokeCredit();

@@ -66,6 +66,14 @@ final class SessionReceiver implements Receiver {
     }
 
     @Override
+    public void requestOne() {
+        credit.set(1);
+        if (!handling) {
+            work.runHere();
+        }
+    }
+
+    @Override
     public int revokeCredit() {
         return credit.getAndSet(0);
     }
@@ -107,7 +115,9 @@ final class SessionReceiver implements Receiver {
 
     void sessionClosed() {
         sessionClosed = true;
-        wake();
+        if (flow.end().isPresent()) {
+            wake();
+        }
     }
 
     private void wake() {
@@ -117,17 +127,26 @@ final class SessionReceiver implements Receiver {
     }
 
     private void run() {
+        boolean failed = true;
         try {
             deliverAvailable();
+            failed = false;
         } catch (RuntimeException e) {
-            cancelWait();
-            if (retrying.compareAndSet(false, true)) {
-                RETRY_TIMER.execute(() -> {
-                    retrying.set(false);
-                    wake();
-                });
-            }
             handler.onError(e);
+        } finally {
+            if (failed) {
+                retryLater();
+            }
+        }
+    }
+
+    private void retryLater() {
+        cancelWait();
+        if (retrying.compareAndSet(false, true)) {
+            RETRY_TIMER.execute(() -> {
+                retrying.set(false);
+                wake();
+            });
         }
     }
 
@@ -176,6 +195,7 @@ final class SessionReceiver implements Receiver {
             handler.onDelivery(delivery);
         } catch (RuntimeException e) {
             session.release(delivery);
+            credit.compareAndSet(0, 1);
             throw e;
         } finally {
             handling = false;

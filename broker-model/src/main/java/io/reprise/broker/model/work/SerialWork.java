@@ -41,14 +41,21 @@ public final class SerialWork {
 
     /** Asks for it. Returns at once. */
     public void signal() {
-        synchronized (this) {
-            if (state != State.IDLE) {
-                state = State.BUSY_AGAIN;
-                return;
-            }
-            state = State.BUSY;
+        if (begin()) {
+            handOver();
         }
-        handOver();
+    }
+
+    /** Runs it on the calling thread; if it is already scheduled or running, acts like {@link #signal}. */
+    public void runHere() {
+        if (begin()) {
+            run();
+        }
+    }
+
+    private synchronized boolean begin() {
+        state = state == State.IDLE ? State.BUSY : State.BUSY_AGAIN;
+        return state == State.BUSY;
     }
 
     private void run() {

@@ -1,7 +1,8 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -15,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 final class AutoSettlement implements Settlement {
     private static final Logger LOG = System.getLogger(AutoSettlement.class.getName());
 
-    private final DeliverySession session;
+    private final Receiver receiver;
     private final VpnAccess access;
 
-    AutoSettlement(DeliverySession session, VpnAccess access) {
-        this.session = session;
+    AutoSettlement(Receiver receiver, VpnAccess access) {
+        this.receiver = receiver;
         this.access = access;
     }
 
@@ -37,13 +38,13 @@ final class AutoSettlement implements Settlement {
     @Override
     public Ending end(Delivery delivery, Attempt attempt) {
         if (attempt.wasRefused()) {
-            session.giveBack(delivery);
+            receiver.settle(delivery.token(), Outcome.RELEASE);
             return Ending.REFUSED;
         }
         if (attempt.failure() == null && acknowledged(delivery)) {
             return Ending.DONE;
         }
-        session.release(delivery);
+        receiver.settle(delivery.token(), Outcome.FAIL);
         return Ending.FAILED;
     }
 

@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
-import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.xa.VpnAccess;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
@@ -24,22 +24,22 @@ final class BeanSessions {
     }
 
     /** @param outcomes is told how each delivery ended */
-    Presenter presenter(DeliverySession session, String vpnName, Presenter.Outcomes outcomes) {
-        Settlement settlement = settlement(session, environment.engine().vpn(vpnName));
+    Presenter presenter(Receiver receiver, String vpnName, Presenter.Outcomes outcomes) {
+        Settlement settlement = settlement(receiver, environment.engine().vpn(vpnName));
         BeanEndpoint endpoint = new BeanEndpoint(
                 factory, environment.transactions(), settings.transactionTimeout(), settlement.resource());
-        return new Presenter(session, endpoint, settlement, settings.allowList(), outcomes);
+        return new Presenter(receiver, endpoint, settlement, settings.allowList(), outcomes);
     }
 
-    private Settlement settlement(DeliverySession session, VpnAccess vpn) {
+    private Settlement settlement(Receiver receiver, VpnAccess vpn) {
         if (live) {
-            return new LiveSettlement(session);
+            return new LiveSettlement(receiver);
         }
         if (transacted) {
-            return new TransactedSettlement(session, vpn, environment.works());
+            return new TransactedSettlement(receiver, vpn, environment.works());
         }
         return settings.dupsOk()
-                ? new DupsOkSettlement(session, vpn, System::nanoTime)
-                : new AutoSettlement(session, vpn);
+                ? new DupsOkSettlement(receiver, vpn, System::nanoTime)
+                : new AutoSettlement(receiver, vpn);
     }
 }

@@ -1,7 +1,8 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -23,7 +24,7 @@ final class DupsOkSettlement implements Settlement {
     private static final int MAX_BATCH = 256;
     private static final long MAX_AGE_NANOS = Duration.ofMillis(100).toNanos();
 
-    private final DeliverySession session;
+    private final Receiver receiver;
     private final VpnAccess access;
     private final LongSupplier nanoTime;
     private WorkUnit gathered = new WorkUnit();
@@ -31,8 +32,8 @@ final class DupsOkSettlement implements Settlement {
     private @Nullable WorkUnit underWay;
     private @Nullable PendingOutcome outcome;
 
-    DupsOkSettlement(DeliverySession session, VpnAccess access, LongSupplier nanoTime) {
-        this.session = session;
+    DupsOkSettlement(Receiver receiver, VpnAccess access, LongSupplier nanoTime) {
+        this.receiver = receiver;
         this.access = access;
         this.nanoTime = nanoTime;
     }
@@ -56,11 +57,11 @@ final class DupsOkSettlement implements Settlement {
     @Override
     public Ending end(Delivery delivery, Attempt attempt) {
         if (attempt.wasRefused()) {
-            session.giveBack(delivery);
+            receiver.settle(delivery.token(), Outcome.RELEASE);
             return Ending.REFUSED;
         }
         if (attempt.failure() != null) {
-            session.release(delivery);
+            receiver.settle(delivery.token(), Outcome.FAIL);
             return Ending.FAILED;
         }
         gather(delivery);
@@ -120,6 +121,6 @@ final class DupsOkSettlement implements Settlement {
         LOG.log(
                 Level.WARNING,
                 batch.acknowledgements().size() + " messages were not acknowledged and come again: " + why);
-        batch.acknowledgements().forEach(session::release);
+        batch.acknowledgements().forEach(delivery -> receiver.settle(delivery.token(), Outcome.FAIL));
     }
 }

@@ -313,7 +313,8 @@ public final class EndpointActivation implements Activation {
             bound();
             made.start(
                     sessions,
-                    session -> bean.presenter(session, endpoint.destination().vpnName(), this::ended),
+                    environment.engine().vpn(endpoint.destination().vpnName()).vpn(),
+                    receiver -> bean.presenter(receiver, endpoint.destination().vpnName(), this::ended),
                     environment.works());
         } catch (RuntimeException e) {
             synchronized (this) {

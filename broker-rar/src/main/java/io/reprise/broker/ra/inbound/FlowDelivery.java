@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.inbound;
 
-import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.consumer.Receiver;
+import io.reprise.broker.model.consumer.Settler;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.ra.environment.Works;
 import java.time.Duration;
@@ -27,10 +28,10 @@ final class FlowDelivery {
     }
 
     /** Opens the sessions and begins. */
-    void start(int count, Function<DeliverySession, Presenter> presenting, Works works) {
+    void start(int count, Settler vpn, Function<Receiver, Presenter> presenting, Works works) {
         for (int i = 0; i < count; i++) {
-            DeliverySession session = flow.openSession();
-            sessions.add(new SessionDelivery(flow, session, presenting.apply(session), works, this::sessionClosed));
+
+            sessions.add(new SessionDelivery(vpn, flow, presenting, works, this::sessionClosed));
         }
         sessions.forEach(SessionDelivery::start);
     }

@@ -1,7 +1,8 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
@@ -10,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * [spec 3.4]. What the bean has not seen goes back.
  */
 final class LiveSettlement implements Settlement {
-    private final DeliverySession session;
+    private final Receiver receiver;
 
-    LiveSettlement(DeliverySession session) {
-        this.session = session;
+    LiveSettlement(Receiver receiver) {
+        this.receiver = receiver;
     }
 
     @Override
@@ -30,7 +31,7 @@ final class LiveSettlement implements Settlement {
     @Override
     public Ending end(Delivery delivery, Attempt attempt) {
         if (attempt.wasRefused()) {
-            session.giveBack(delivery);
+            receiver.settle(delivery.token(), Outcome.RELEASE);
             return Ending.REFUSED;
         }
         return attempt.failure() == null ? Ending.DONE : Ending.FAILED;

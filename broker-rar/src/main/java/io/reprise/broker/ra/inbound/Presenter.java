@@ -1,7 +1,7 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.ra.jms.ClientMessageContext;
 import io.reprise.broker.ra.jms.DeserializationAllowList;
 import io.reprise.broker.ra.jms.message.InboundMessages;
@@ -13,7 +13,7 @@ import java.lang.System.Logger.Level;
 final class Presenter {
     private static final Logger LOG = System.getLogger(Presenter.class.getName());
 
-    private final DeliverySession session;
+    private final Receiver receiver;
     private final BeanEndpoint endpoint;
     private final Settlement settlement;
     private final DeserializationAllowList allowList;
@@ -25,12 +25,12 @@ final class Presenter {
     }
 
     Presenter(
-            DeliverySession session,
+            Receiver receiver,
             BeanEndpoint endpoint,
             Settlement settlement,
             DeserializationAllowList allowList,
             Outcomes outcomes) {
-        this.session = session;
+        this.receiver = receiver;
         this.endpoint = endpoint;
         this.settlement = settlement;
         this.allowList = allowList;
@@ -48,7 +48,7 @@ final class Presenter {
         try {
             attempt = endpoint.deliver(
                     InboundMessages.of(delivery, new ClientMessageContext(allowList)),
-                    () -> session.present(delivery),
+                    () -> receiver.present(delivery.token()),
                     settlement::voteRollback);
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "message " + delivery.msgId() + " could not be handed to the bean", e);

@@ -1,20 +1,21 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.consumer.DeliveryHandler;
+import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.consumer.Receiver;
+import io.reprise.broker.model.consumer.Settler;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.ra.environment.Works;
 import jakarta.resource.spi.UnavailableException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
-/**
- * One session of an activation: takes messages one by one and has them delivered, on a thread of the server while there are any, on
- * none while there are none. Everything but {@link #stop} and the wake-ups happens on that one thread.
- */
-final class SessionDelivery {
+/** One session of an activation. It requests one message at a time, and holds a server thread only while there are messages. */
+final class SessionDelivery implements DeliveryHandler {
     private static final Logger LOG = System.getLogger(SessionDelivery.class.getName());
 
     /** After the last message the thread stays a little: the next one is often near, and changing threads costs more. */
@@ -25,173 +26,136 @@ final class SessionDelivery {
 
     private static final Duration AFTER_A_FAULT = Duration.ofSeconds(1);
 
-    private final Flow flow;
-    private final DeliverySession session;
+    private final Receiver receiver;
     private final Presenter presenter;
     private final Works works;
     private final Runnable ended;
     private final Backoff backoff = new Backoff();
-    private State state = State.IDLE;
+
+    /** Starts at one, so that a flow that ends at once cannot close the session before {@link #start}. */
+    private int runningTasks = 1;
+
     private volatile boolean stopping;
-
-    private enum State {
-        /** Waits for a message. */
-        IDLE,
-        /** Waits for a thread. */
-        WAITING,
-        /** Has a thread. */
-        RUNNING,
-        /** Rests after a failure. */
-        RESTING,
-        CLOSED
-    }
-
-    /** What a turn on a thread ended with. */
-    private record Turn(State next, Duration rest) {
-        static final Turn IDLE = new Turn(State.IDLE, Duration.ZERO);
-        static final Turn YIELD = new Turn(State.WAITING, Duration.ZERO);
-        static final Turn CLOSE = new Turn(State.CLOSED, Duration.ZERO);
-
-        static Turn rest(Duration rest) {
-            return new Turn(State.RESTING, rest);
-        }
-    }
+    private volatile long sliceEndNanos;
 
     /** @param ended called once, when the session is closed and everything of it has come back */
-    SessionDelivery(Flow flow, DeliverySession session, Presenter presenter, Works works, Runnable ended) {
-        this.flow = flow;
-        this.session = session;
-        this.presenter = presenter;
+    SessionDelivery(Settler vpn, Flow flow, Function<Receiver, Presenter> presenting, Works works, Runnable ended) {
         this.works = works;
         this.ended = ended;
+        this.receiver = Receiver.open(vpn, flow, this::execute, this);
+        this.presenter = presenting.apply(receiver);
     }
 
-    /** Begins. */
     void start() {
-        wake();
+        execute(this::request);
+        finishTask();
     }
 
     /** No further message is taken; a running delivery finishes first. Any thread; does not wait. */
     void stop() {
-        stopping = true;
         synchronized (this) {
-            if (state == State.RUNNING || state == State.CLOSED) {
+            if (stopping) {
                 return;
             }
-            state = State.CLOSED;
+            stopping = true;
+            runningTasks++;
         }
-        close();
+        finishTask();
     }
 
-    /** There may be a message. Called by the broker's threads: hands over only. */
-    private void wake() {
-        move(State.IDLE, State.WAITING);
-    }
-
-    private void rested() {
-        move(State.RESTING, State.WAITING);
-    }
-
-    private void move(State from, State to) {
-        synchronized (this) {
-            if (state != from) {
-                return;
-            }
-            state = to;
-        }
-        works.execute(this::run);
-    }
-
-    private void run() {
-        synchronized (this) {
-            if (state != State.WAITING) {
-                return;
-            }
-            state = State.RUNNING;
-        }
-        Turn turn = Turn.rest(AFTER_A_FAULT);
-        try {
-            turn = deliverWhileThereAreMessages();
-        } catch (RuntimeException e) {
-            LOG.log(Level.ERROR, "a delivery session failed and goes on in a while", e);
-        } finally {
-            end(turn);
-        }
-    }
-
-    private Turn deliverWhileThereAreMessages() {
-        long sliceEnd = System.nanoTime() + SLICE_NANOS;
-        while (!stopping) {
-            try {
-                presenter.open();
-            } catch (UnavailableException e) {
-                return Turn.rest(backoff.after(Ending.REFUSED));
-            }
-            Delivery delivery = next();
-            if (delivery == null) {
-                return flow.endReason().isEmpty() ? Turn.IDLE : Turn.CLOSE;
-            }
-            Duration rest = deliver(delivery);
-            if (!rest.isZero()) {
-                return pausing(Turn.rest(rest));
-            }
-            if (System.nanoTime() - sliceEnd > 0 && works.waiting() > 0) {
-                return pausing(Turn.YIELD);
-            }
-        }
-        return Turn.CLOSE;
-    }
-
-    private @Nullable Delivery next() {
-        Delivery delivery = session.takeNow();
-        if (delivery == null) {
-            presenter.idle();
-            if (works.waiting() == 0) {
-                delivery = session.take(LINGER);
-            }
-        }
-        return delivery == null ? session.takeNow() : delivery;
-    }
-
-    private Duration deliver(Delivery delivery) {
+    @Override
+    public void onDelivery(Delivery delivery) {
         if (stopping) {
-            session.giveBack(delivery);
-            return Duration.ZERO;
+            receiver.settle(delivery.token(), Outcome.RELEASE);
+            return;
         }
-        return backoff.after(presenter.present(delivery));
+        Duration pause = AFTER_A_FAULT;
+        try {
+            pause = backoff.after(presenter.present(delivery));
+        } catch (RuntimeException e) {
+            onError(e);
+        } finally {
+            if (pause.isZero() && (System.nanoTime() - sliceEndNanos <= 0 || works.waiting() == 0)) {
+                request();
+            } else {
+                presenter.idle();
+                requestAfter(pause);
+            }
+        }
     }
 
-    private Turn pausing(Turn turn) {
+    @Override
+    public void onIdle() {
         presenter.idle();
-        return turn;
     }
 
-    private void end(Turn turn) {
-        State next = stopping ? State.CLOSED : turn.next();
+    @Override
+    public Duration linger() {
+        return works.waiting() == 0 ? LINGER : Duration.ZERO;
+    }
+
+    @Override
+    public void onEnd(FlowEnd end) {
+        stop();
+    }
+
+    @Override
+    public void onError(RuntimeException cause) {
+        LOG.log(Level.ERROR, "a delivery session failed and goes on in a while", cause);
+    }
+
+    private void request() {
+        if (stopping) {
+            return;
+        }
+        try {
+            presenter.open();
+            receiver.requestOne();
+        } catch (UnavailableException e) {
+            requestAfter(backoff.after(Ending.REFUSED));
+        } catch (RuntimeException | LinkageError e) {
+            LOG.log(Level.ERROR, "Cannot create a message endpoint; retrying", e);
+            requestAfter(AFTER_A_FAULT);
+        }
+    }
+
+    private void requestAfter(Duration pause) {
+        if (pause.isZero()) {
+            execute(this::request);
+        } else if (!stopping) {
+            works.after(pause, () -> run(this::request));
+        }
+    }
+
+    private void execute(Runnable task) {
+        works.execute(() -> run(task));
+    }
+
+    private void run(Runnable task) {
         synchronized (this) {
-            state = next;
+            if (stopping) {
+                return;
+            }
+            runningTasks++;
         }
-        switch (next) {
-            case IDLE -> session.whenAvailable(this::wake);
-            case WAITING -> works.execute(this::run);
-            case RESTING -> works.after(turn.rest(), this::rested);
-            case CLOSED -> close();
-            case RUNNING -> throw new IllegalStateException("a turn ends in " + next);
-        }
-        closeIfStoppedMeanwhile(next);
-    }
-
-    /** A stop that came between the look at {@code stopping} and the change of state found the session running. */
-    private void closeIfStoppedMeanwhile(State after) {
-        if (stopping && after != State.CLOSED) {
-            stop();
+        sliceEndNanos = System.nanoTime() + SLICE_NANOS;
+        try {
+            task.run();
+        } finally {
+            finishTask();
         }
     }
 
-    private void close() {
+    /** The last task to finish after a stop closes the session. */
+    private void finishTask() {
+        synchronized (this) {
+            if (--runningTasks > 0 || !stopping) {
+                return;
+            }
+        }
         try {
             presenter.close();
-            session.close();
+            receiver.close();
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "a delivery session was not closed cleanly", e);
         } finally {

@@ -1,7 +1,8 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.ra.environment.Works;
 import io.reprise.broker.ra.xa.Branch;
 import io.reprise.broker.ra.xa.BranchParticipant;
@@ -17,16 +18,16 @@ import org.jspecify.annotations.Nullable;
  * runs releases nothing [WILDFLY.md 3, 7].
  */
 final class TransactedSettlement implements Settlement, BranchParticipant {
-    private final DeliverySession session;
+    private final Receiver receiver;
     private final VpnXaResource resource;
     private final ContainerWait containerWait;
     private @Nullable Delivery delivery;
     private @Nullable Branch branch;
     private boolean mustRollBack;
 
-    TransactedSettlement(DeliverySession session, VpnAccess access, Works works) {
+    TransactedSettlement(Receiver receiver, VpnAccess access, Works works) {
         this.containerWait = new ContainerWait(works);
-        this.session = session;
+        this.receiver = receiver;
         this.resource = VpnXaResource.of(access, this);
     }
 
@@ -98,10 +99,10 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
 
     private Ending giveBackOrRelease(Delivery done, boolean uncounted) {
         if (uncounted) {
-            session.giveBack(done);
+            receiver.settle(done.token(), Outcome.RELEASE);
             return Ending.REFUSED;
         }
-        session.release(done);
+        receiver.settle(done.token(), Outcome.FAIL);
         return Ending.FAILED;
     }
 }

@@ -17,7 +17,7 @@ import io.reprise.broker.ra.jms.session.ClientDelivery;
 import io.reprise.broker.ra.jms.session.ClientSession;
 import io.reprise.broker.ra.jms.session.ConnectionResources;
 import io.reprise.broker.ra.jms.session.ConsumerLink;
-import io.reprise.broker.ra.jms.session.ListenerPump;
+import io.reprise.broker.ra.jms.session.ListenerDelivery;
 import io.reprise.broker.ra.jms.session.SessionWork;
 import jakarta.jms.JMSException;
 import java.util.List;
@@ -41,7 +41,7 @@ import org.apache.qpid.jms.provider.ProviderConstants.ACK_TYPE;
 import org.jspecify.annotations.Nullable;
 
 /** What the client library does its work through: one connection's sessions over the seam, in the broker's own JVM. Thread-safe. */
-final class InVmProvider extends ImmediateProvider implements ListenerPump.Troubles {
+final class InVmProvider extends ImmediateProvider implements ListenerDelivery.Failures {
     private final MessageVpn vpn;
     private final ConsumerBinding binding;
     private final JmsConnectionInfo connection;

@@ -119,6 +119,14 @@ public final class ObservedEndpoint {
                 .toList();
     }
 
+    /** Records the failure if the delivery is this endpoint's. */
+    void failed(Delivery delivery) {
+        if (sessions.stream().anyMatch(session -> session.find(delivery.token()) != null)) {
+            releases.incrementAndGet();
+            engine.flush(vpn);
+        }
+    }
+
     Flow observe(BindRequest request, Flow flow) {
         binds.add(request);
         return new ForwardingFlow(flow) {

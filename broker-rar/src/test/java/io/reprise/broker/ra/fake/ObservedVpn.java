@@ -218,6 +218,12 @@ public final class ObservedVpn {
             return pending;
         }
 
+        public PendingOutcome fail(Delivery delivery) {
+            PendingOutcome outcome = target.fail(delivery);
+            endpoints.values().forEach(endpoint -> endpoint.failed(delivery));
+            return outcome;
+        }
+
         public CommitOutcome prepare(Xid xid, WorkUnit unit) {
             prepared.put(key(xid), unit);
             return call("prepare", null, () -> target.prepare(xid, unit));

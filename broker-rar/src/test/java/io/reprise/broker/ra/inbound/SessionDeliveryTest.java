@@ -2,8 +2,8 @@ package io.reprise.broker.ra.inbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -352,7 +353,7 @@ class SessionDeliveryTest {
         vpn.put("q", "b");
         listener = failingOnce(new IllegalStateException("once"));
 
-        deliver(new AutoSettlement(session(), access()));
+        deliver(receiver -> new AutoSettlement(receiver, access()));
 
         assertThat(received).containsExactly("a", "a redelivered 2", "b");
         assertThat(vpn.acknowledged()).containsExactly(1L, 2L);
@@ -366,7 +367,7 @@ class SessionDeliveryTest {
             vpn.put("q", "m" + i);
         }
 
-        deliver(new DupsOkSettlement(session(), access(), () -> 0));
+        deliver(receiver -> new DupsOkSettlement(receiver, access(), () -> 0));
 
         assertThat(vpn.acknowledged()).hasSize(300);
         assertThat(vpn.calls()).hasSizeLessThan(30);
@@ -379,7 +380,7 @@ class SessionDeliveryTest {
         vpn.put("q", "b");
         vpn.script(new CommitOutcome.Unknown("database lost"));
 
-        deliver(new DupsOkSettlement(session(), access(), () -> 0));
+        deliver(receiver -> new DupsOkSettlement(receiver, access(), () -> 0));
 
         assertThat(received).containsExactly("a", "b", "a redelivered 2", "b redelivered 2");
         assertThat(queue.inFlightCount()).isZero();
@@ -426,36 +427,30 @@ class SessionDeliveryTest {
 
     private @Nullable Flow flow;
 
-    private DeliverySession session() {
-        flow = vpn.spi().bind(new BindRequest(EndpointKind.QUEUE, "q", "test"));
-        return flow.openSession();
-    }
-
-    private @Nullable DeliverySession opened;
-
     private void deliver() {
         start();
         works.runAll();
     }
 
-    private void deliver(Settlement settlement) {
+    private void deliver(Function<Receiver, Settlement> settlement) {
         start(settlement);
         works.runAll();
     }
 
     private SessionDelivery start() {
-        return start(new TransactedSettlement(opened = session(), access(), new ManualWorks(broker)));
+        return start(receiver -> new TransactedSettlement(receiver, access(), new ManualWorks(broker)));
     }
 
-    private SessionDelivery start(Settlement settlement) {
-        BeanEndpoint endpoint =
-                new BeanEndpoint(container, TestTransactions.server(), transactionTimeout, settlement.resource());
-        DeliverySession session =
-                opened == null ? java.util.Objects.requireNonNull(flow).openSession() : opened;
-        Presenter presenter = new Presenter(
-                session, endpoint, settlement, DeserializationAllowList.EVERYTHING, (delivered, ending) -> {});
-        SessionDelivery made = new SessionDelivery(
-                java.util.Objects.requireNonNull(flow), session, presenter, works, () -> ended.add("ended"));
+    private SessionDelivery start(Function<Receiver, Settlement> settlement) {
+        flow = vpn.spi().bind(new BindRequest(EndpointKind.QUEUE, "q", "test"));
+        Function<Receiver, Presenter> presenting = receiver -> {
+            Settlement settling = settlement.apply(receiver);
+            BeanEndpoint endpoint =
+                    new BeanEndpoint(container, TestTransactions.server(), transactionTimeout, settling.resource());
+            return new Presenter(
+                    receiver, endpoint, settling, DeserializationAllowList.EVERYTHING, (delivered, ending) -> {});
+        };
+        SessionDelivery made = new SessionDelivery(vpn.spi(), flow, presenting, works, () -> ended.add("ended"));
         delivery = made;
         made.start();
         return made;

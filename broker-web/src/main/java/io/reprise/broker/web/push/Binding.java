@@ -1,9 +1,16 @@
 package io.reprise.broker.web.push;
 
+import java.util.Objects;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.util.concurrent.Executor;
+
+import io.reprise.broker.model.consumer.DeliveryHandler;
+import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.management.PushFigures;
@@ -14,10 +21,10 @@ import io.reprise.broker.model.vpn.Caller;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue that messages are taken from: one flow with one session, bound again when the broker has ended it and nothing of it is being
+ * A queue that messages are taken from: one flow with one receiver, bound again when the broker has ended it and nothing of it is being
  * posted any more. One thread at a time, but {@link #end}, which any thread may call.
  */
-final class Binding {
+final class Binding implements DeliveryHandler {
     private static final System.Logger LOG = System.getLogger(Binding.class.getName());
 
     private final ObjectView view;
@@ -25,9 +32,9 @@ final class Binding {
     private final PushServices services;
     private final PushFigures figures;
     private volatile @Nullable Flow flow;
-    private volatile @Nullable DeliverySession session;
+    private volatile @Nullable Receiver receiver;
     private boolean bound;
-    private boolean waiting;
+    private @Nullable Delivery ready;
     private String lastReason = "";
     private int inFlight;
 
@@ -63,33 +70,25 @@ final class Binding {
     }
 
     /** Binds it if it is not bound, and can be. */
-    void bind(Broker broker, Caller caller) {
-        if (bound && !endReason().isEmpty()) {
-            lost(endReason());
-        }
+    void bind(Broker broker, Caller caller, Executor executor) {
         if (bound || inFlight > 0) {
             return;
         }
         end();
         try {
+            MessageVpn vpn = broker.routing().connect(caller);
             Flow made = broker.redelivery()
                     .bind(
                             caller,
                             new BindRequest(EndpointKind.QUEUE, view.name().name(), clientName));
             flow = made;
-            session = made.openSession();
+            receiver = Receiver.open(vpn, made, task -> executor.execute(() -> wake(task)), this);
             bound = true;
-            waiting = false;
             lastReason = "";
             figures.up();
         } catch (BrokerException refused) {
             lost(String.valueOf(refused.getMessage()));
         }
-    }
-
-    private String endReason() {
-        Flow current = flow;
-        return current == null ? "" : current.endReason();
     }
 
     /** It gives no messages until it is bound again. */
@@ -102,44 +101,40 @@ final class Binding {
         lastReason = reason;
     }
 
-    /**
-     * The next message, not yet presented.
-     *
-     * @param wakeUp told once when there may be one, after a null
-     */
+    /** Returns the next message, not yet presented. After a null the credit remains, so that the next message wakes the delivery point. */
     @Nullable
-    Delivery take(Runnable wakeUp) {
-        DeliverySession open = session;
-        if (!bound || waiting || open == null) {
-            return null;
+    Delivery take() {
+        if (bound && receiver().credit() == 0) {
+            receiver().requestOne();
         }
-        try {
-            Delivery taken = open.takeNow();
-            if (taken == null && !endReason().isEmpty()) {
-                lost(endReason()); // an ended flow runs every wake-up at once, so waiting would spin
-            } else if (taken == null) {
-                waiting = true;
-                open.whenAvailable(wakeUp);
-            }
-            return taken;
-        } catch (BrokerException refusal) {
-            lost(String.valueOf(refusal.getMessage()));
-            return null;
-        }
+        Delivery taken = ready;
+        ready = null;
+        return taken;
     }
 
-    /** There may be a message again. */
-    void woken() {
-        waiting = false;
+    /** The receiver runs without credit here, because a message is only taken while a target has room. */
+    private void wake(Runnable receiverTask) {
+        receiver().revokeCredit();
+        receiverTask.run();
     }
 
-    /** Where its deliveries are settled. */
-    DeliverySession session() {
-        DeliverySession open = session;
-        if (open == null) {
-            throw new IllegalStateException("nothing was taken");
-        }
-        return open;
+    @Override
+    public void onDelivery(Delivery delivery) {
+        ready = delivery;
+    }
+
+    @Override
+    public void onEnd(FlowEnd end) {
+        lost(end.reason());
+    }
+
+    @Override
+    public void onError(RuntimeException cause) {
+        lost(String.valueOf(cause.getMessage()));
+    }
+
+    Receiver receiver() {
+        return Objects.requireNonNull(receiver);
     }
 
     /** No more messages; those being posted may still be settled. */
@@ -155,7 +150,7 @@ final class Binding {
     /** The end: what is being posted returns, counted. */
     void end() {
         Flow openFlow = flow;
-        DeliverySession open = session;
+        Receiver open = receiver;
         if (openFlow != null) {
             openFlow.close();
         }

@@ -1,11 +1,11 @@
 package io.reprise.broker.web.push;
 
 import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.management.PushFigures;
 import io.reprise.broker.model.publish.CommitOutcome;
-import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.MessageVpn;
@@ -66,9 +66,7 @@ final class DeliveryPoint {
         return new ClientIdentity(clientName(), ClientIdentity.IN_SERVER, true);
     }
 
-    private MessageVpn vpn() {
-        return broker.vpn(plan.vpn(), identity()).named(clientName());
-    }
+
 
     /** Whether it has ended: nothing of it is being posted. */
     boolean hasEnded() {
@@ -134,7 +132,7 @@ final class DeliveryPoint {
         long now = services.clock().millis();
         posts.stream().filter(post -> post.deadlineMillis() <= now).forEach(Post::breakOff);
         if (!retiring) {
-            bindings.forEach(binding -> binding.bind(broker, Caller.client(plan.vpn(), identity())));
+            bindings.forEach(binding -> binding.bind(broker, Caller.client(plan.vpn(), identity()), this::tell));
             targets.forEach(Target::look);
         }
         if (ended) {
@@ -183,7 +181,7 @@ final class DeliveryPoint {
     private boolean sendNext(Target target, InetAddress address) {
         for (int tried = 0; tried < bindings.size(); tried++) {
             Binding binding = bindings.get(Math.floorMod(nextBinding++, bindings.size()));
-            Delivery taken = binding.take(() -> tell(binding::woken));
+            Delivery taken = binding.take();
             if (taken != null) {
                 send(target, address, binding, taken);
                 return true;
@@ -194,7 +192,7 @@ final class DeliveryPoint {
 
     private void send(Target target, InetAddress address, Binding binding, Delivery taken) {
         if (!present(binding, taken)) {
-            binding.session().giveBack(taken);
+            binding.receiver().settle(taken.token(), Outcome.RELEASE);
             return;
         }
         long deadline = services.clock().millis() + target.patience().toMillis();
@@ -212,7 +210,7 @@ final class DeliveryPoint {
 
     private boolean present(Binding binding, Delivery taken) {
         try {
-            return binding.session().present(taken);
+            return binding.receiver().present(taken.token());
         } catch (BrokerException refusal) {
             binding.lost(String.valueOf(refusal.getMessage()));
             return false;
@@ -242,13 +240,13 @@ final class DeliveryPoint {
         post.end();
         post.figures().forEach(PushFigures::unreached);
         posts.remove(post);
-        post.binding().session().giveBack(post.delivery());
+        post.settle(Outcome.RELEASE);
     }
 
     /** The line after which the message is done: what its target has, and this does not reach, is posted again. */
     private void acknowledge(Post post) {
         try {
-            vpn().submit(WorkUnit.acknowledging(post.delivery()))
+            post.settle(Outcome.ACCEPT)
                     .whenSettled(services.executor(), outcome -> tell(() -> acknowledged(post, outcome)));
         } catch (BrokerException refused) {
             failed(post, "taken, and not acknowledged: " + refused.getMessage());
@@ -276,6 +274,6 @@ final class DeliveryPoint {
         post.end();
         post.figures().forEach(counts -> counts.failed(reason, services.clock().instant()));
         posts.remove(post);
-        post.binding().session().release(post.delivery());
+        post.settle(Outcome.FAIL);
     }
 }

@@ -1,7 +1,9 @@
 package io.reprise.broker.web.push;
 
+import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.management.PushFigures;
+import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.List;
 
 /** One message on its way. One thread at a time. */
@@ -26,8 +28,8 @@ final class Post {
         return target;
     }
 
-    Binding binding() {
-        return binding;
+    PendingOutcome settle(Outcome outcome) {
+        return binding.receiver().settle(delivery.token(), outcome);
     }
 
     Delivery delivery() {

@@ -1,36 +1,44 @@
 package io.reprise.broker.web.receive;
 
+import io.reprise.broker.model.consumer.DeliveryHandler;
+import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.work.SerialWork;
+import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.web.settings.WebSettings;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer that is called over HTTP: one flow with one session. What it hands out is presented: it counts (spec 4.3). A receive that
+ * A consumer that is called over HTTP: one flow with one receiver. What it hands out is presented: it counts (spec 4.3). A receive that
  * waits holds no thread. Of several receives at a time the newest waits; the others are answered without messages, as their callers have
- * most likely gone. Thread-safe; taking messages is a {@link SerialWork}.
+ * most likely gone. Thread-safe.
  */
-final class HttpConsumer {
+final class HttpConsumer implements DeliveryHandler {
     private static final System.Logger LOG = System.getLogger(HttpConsumer.class.getName());
 
     private final ConsumerKey key;
     private final long idleMillis;
     private final Flow flow;
-    private final DeliverySession session;
+    private final Receiver receiver;
     private final HeldMessages held;
-    private final SerialWork work;
+
     private final InstantSource clock;
     private final Deque<Receive> waiting = new ArrayDeque<>();
+
+    /** Gathered for the first waiting receive. Confined to the receiver's callbacks. */
+    private final List<Held> batch = new ArrayList<>();
+
+    private boolean flowEnded;
     private long lastCalledMillis;
     private int calls;
     private @Nullable BrokerException end;
@@ -40,16 +48,17 @@ final class HttpConsumer {
             ConsumerOptions options,
             Flow flow,
             WebSettings limits,
-            Executor executor,
+            Function<DeliveryHandler, Receiver> opener,
             InstantSource clock) {
         this.key = key;
         this.idleMillis = options.idleTimeout().toMillis();
         this.flow = flow;
-        this.session = flow.openSession();
+
         this.held = new HeldMessages(limits.maxUnsettledMessages(), limits.maxUnsettledMegabytes() * 1_000_000L);
-        this.work = new SerialWork(executor, this::step, this::endForStop);
+
         this.clock = clock;
         this.lastCalledMillis = clock.millis();
+        this.receiver = opener.apply(this);
     }
 
     ConsumerKey key() {
@@ -65,8 +74,8 @@ final class HttpConsumer {
         return held;
     }
 
-    DeliverySession session() {
-        return session;
+    PendingOutcome settle(Held message, Outcome outcome) {
+        return receiver.settle(message.delivery().token(), outcome);
     }
 
     /**
@@ -88,7 +97,7 @@ final class HttpConsumer {
             throwIfEnded();
             waiting.add(receive);
         }
-        work.signal();
+        request();
     }
 
     /** Time has passed: receives may have waited long enough. Returns at once. */
@@ -99,43 +108,123 @@ final class HttpConsumer {
             due = waiting.stream().anyMatch(receive -> receive.deadlineMillis() <= now);
         }
         if (due) {
-            work.signal();
+            request();
         }
     }
 
-    private void step() {
-        Receive newest;
+    /** Makes the receiver call back. Without room, only the deadlines are checked. */
+    private void request() {
+        takeIfFlowEnded()
+                .forEach(receive -> receive.refuse(new BrokerException(
+                        ErrorCode.CONSUMER_ENDED, "consumer " + key.id() + " was ended: " + flow.endReason())));
+        if (!isWaiting()) {
+            return;
+        }
+        if (held.room() > 0) {
+            receiver.addCredit(1);
+        } else {
+            receiver.drain();
+        }
+    }
+
+    private synchronized List<Receive> takeIfFlowEnded() {
+        List<Receive> taken = flowEnded ? List.copyOf(waiting) : List.of();
+        taken.forEach(this::leaves);
+        return taken;
+    }
+
+    @Override
+    public void onDelivery(Delivery delivery) {
+        receiver.revokeCredit();
+        Receive receive = current();
+        if (receive != null && held.room() > 0 && receiver.present(delivery.token())) {
+            batch.add(held.add(delivery));
+        } else {
+            receiver.settle(delivery.token(), Outcome.RELEASE);
+        }
+        if (receive != null && batch.size() >= receive.max()) {
+            complete(receive, null);
+        } else if (receive != null) {
+            request();
+        }
+    }
+
+    @Override
+    public void onIdle() {
+        Receive receive = current();
+        if (receive != null && (!batch.isEmpty() || clock.millis() >= receive.deadlineMillis())) {
+            complete(receive, null);
+        }
+    }
+
+    @Override
+    public void onDrained(int unusedCredit) {
+        if (held.room() == 0) {
+            onIdle();
+        } else {
+            request();
+        }
+    }
+
+    @Override
+    public void onError(RuntimeException cause) {
+        if (!(cause instanceof BrokerException)) {
+            LOG.log(System.Logger.Level.ERROR, "consumer " + key + " can't receive", cause);
+        }
+        Receive receive = current();
+        if (receive != null) {
+            complete(receive, cause instanceof BrokerException refusal ? refusal : ofFault(cause));
+        }
+    }
+
+    @Override
+    public void onEnd(FlowEnd cause) {
+        if (flow.end().isEmpty()) {
+            end(new BrokerException(cause.code(), cause.reason()));
+            return;
+        }
+        if (!batch.isEmpty()) {
+            onIdle();
+        }
+        synchronized (this) {
+            flowEnded = true;
+        }
+        request();
+    }
+
+    /** Returns the receive to serve. Between batches that is the newest; older ones are answered without messages. */
+    private @Nullable Receive current() {
+        Receive first;
         List<Receive> overtaken = new ArrayList<>();
         synchronized (this) {
-            while (waiting.size() > 1) {
+            while (batch.isEmpty() && waiting.size() > 1) {
                 overtaken.add(waiting.remove());
             }
-            newest = waiting.peek();
+            first = waiting.peek();
         }
         overtaken.forEach(receive -> answer(receive, List.of()));
-        if (newest != null) {
-            take(newest);
-        }
+        return first;
     }
 
-    private void take(Receive receive) {
-        List<Held> taken = new ArrayList<>();
-        BrokerException refusal = fill(taken, receive.max());
-        if (taken.isEmpty() && refusal == null && clock.millis() < receive.deadlineMillis()) {
-            // Without room, a backlog would run the wake-up at once. The calls that free room signal instead.
-            if (held.room() > 0) {
-                session.whenAvailable(work::signal);
-            }
-        } else if (leaves(receive)) {
-            if (taken.isEmpty() && refusal != null) {
-                receive.refuse(refusal);
-            } else {
-                answer(receive, taken);
-            }
+    private void complete(Receive receive, @Nullable BrokerException refusal) {
+        receiver.revokeCredit();
+        List<Held> taken = List.copyOf(batch);
+        batch.clear();
+        if (!leaves(receive)) {
+            return;
         }
+        if (taken.isEmpty() && refusal != null) {
+            receive.refuse(refusal);
+        } else {
+            answer(receive, taken);
+        }
+        request();
     }
 
-    /** A step never throws: another could not follow it. */
+    private synchronized boolean isWaiting() {
+        return !waiting.isEmpty();
+    }
+
     private void answer(Receive receive, List<Held> taken) {
         try {
             receive.answer(taken);
@@ -152,40 +241,14 @@ final class HttpConsumer {
         return waiting.remove(receive);
     }
 
-    /** Takes what is there; why there is no more to come, if that is so. */
-    private @Nullable BrokerException fill(List<Held> taken, int max) {
-        try {
-            while (taken.size() < max && held.room() > 0) {
-                Delivery delivery = session.receiveNow();
-                if (delivery == null) {
-                    return endOfFlow();
-                }
-                taken.add(held.add(delivery));
-            }
-            return null;
-        } catch (BrokerException refusal) {
-            return refusal;
-        } catch (RuntimeException fault) {
-            LOG.log(System.Logger.Level.ERROR, "consumer " + key + " can't receive", fault);
-            return ofFault(fault);
-        }
-    }
-
     private static BrokerException ofFault(RuntimeException fault) {
         return new BrokerException(ErrorCode.INTERNAL_ERROR, "a fault of the broker; its log has the cause", fault);
     }
 
-    private @Nullable BrokerException endOfFlow() {
-        String reason = flow.endReason();
-        return reason.isEmpty()
-                ? null
-                : new BrokerException(ErrorCode.CONSUMER_ENDED, "consumer " + key.id() + " was ended: " + reason);
-    }
-
     /** Messages that could not be written to their client: it has not seen them, and they return uncounted. */
     void notReached(List<Held> lost) {
-        lost.stream().filter(held::withdraw).forEach(message -> session.giveBack(message.delivery()));
-        work.signal();
+        lost.stream().filter(held::withdraw).forEach(message -> settle(message, Outcome.RELEASE));
+        request();
     }
 
     /**
@@ -200,20 +263,18 @@ final class HttpConsumer {
     }
 
     void endCall() {
-        boolean waits;
+
         boolean last;
         synchronized (this) {
             calls--;
             lastCalledMillis = clock.millis();
-            waits = !waiting.isEmpty();
+
             last = end != null && calls == 0;
         }
         if (last) {
-            session.close();
+            receiver.close();
         }
-        if (waits) {
-            work.signal(); // what was settled may have made room
-        }
+        request(); // what was settled may have made room
     }
 
     private void throwIfEnded() {
@@ -225,10 +286,6 @@ final class HttpConsumer {
     /** Whether nobody has called it for as long as it wants to be called. */
     synchronized boolean isIdle() {
         return waiting.isEmpty() && calls == 0 && clock.millis() - lastCalledMillis >= idleMillis;
-    }
-
-    private void endForStop() {
-        end(new BrokerException(ErrorCode.VPN_DOWN, "the server is stopping"));
     }
 
     /**
@@ -249,7 +306,7 @@ final class HttpConsumer {
         }
         flow.close();
         if (!called) {
-            session.close();
+            receiver.close();
         }
         left.forEach(receive -> receive.refuse(reason));
     }

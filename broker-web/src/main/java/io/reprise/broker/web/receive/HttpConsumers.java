@@ -1,5 +1,7 @@
 package io.reprise.broker.web.receive;
 
+import io.reprise.broker.model.consumer.Receiver;
+import io.reprise.broker.model.consumer.Settler;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
@@ -52,11 +54,12 @@ final class HttpConsumers {
      * @param bind binds it
      * @throws BrokerException as binding does, TOO_MANY_CONSUMERS, or VPN_DOWN while the application stops; then there is none
      */
-    HttpConsumer open(ConsumerKey key, ConsumerOptions options, Supplier<Flow> bind) {
+    HttpConsumer open(ConsumerKey key, ConsumerOptions options, Settler vpn, Supplier<Flow> bind) {
         requireRoom(key);
         Flow flow = bind.get();
         try {
-            HttpConsumer made = new HttpConsumer(key, options, flow, limits, executor, clock);
+            HttpConsumer made = new HttpConsumer(
+                    key, options, flow, limits, handler -> Receiver.open(vpn, flow, executor, handler), clock);
             add(key, made);
             return made;
         } catch (RuntimeException refused) {

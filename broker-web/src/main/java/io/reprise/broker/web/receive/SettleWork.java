@@ -1,5 +1,6 @@
 package io.reprise.broker.web.receive;
 
+import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -49,7 +50,7 @@ final class SettleWork {
             }
         }
         wanted(Settlement.RELEASED).forEach(message -> {
-            consumer.session().giveBack(message.delivery());
+            consumer.settle(message, Outcome.RELEASE);
             held.end(message, Settlement.RELEASED);
         });
         fail();
@@ -83,8 +84,8 @@ final class SettleWork {
      */
     private void fail() {
         Map<Held, PendingOutcome> pending = new LinkedHashMap<>();
-        wanted(Settlement.FAILED).forEach(message -> pending.put(message, vpn.fail(message.delivery())));
-        wanted(Settlement.REJECTED).forEach(message -> pending.put(message, vpn.reject(message.delivery())));
+        wanted(Settlement.FAILED).forEach(message -> pending.put(message, consumer.settle(message, Outcome.FAIL)));
+        wanted(Settlement.REJECTED).forEach(message -> pending.put(message, consumer.settle(message, Outcome.REJECT)));
         CommitOutcome last = new CommitOutcome.Stored(0, 0);
         for (Map.Entry<Held, PendingOutcome> each : pending.entrySet()) {
             if (last instanceof CommitOutcome.Stored) {

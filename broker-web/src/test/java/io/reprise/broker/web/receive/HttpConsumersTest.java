@@ -24,7 +24,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -51,7 +50,7 @@ class HttpConsumersTest {
         ConsumerKey key = consumers.newKey("default", EndpointKind.QUEUE, "q", "client");
         return consumers.open(
                 key,
-                OPTIONS,
+                OPTIONS, engine.observed().vpn("default"),
                 () -> redelivery.bind(
                         Caller.management("default"), new BindRequest(EndpointKind.QUEUE, "q", "client")));
     }
@@ -100,18 +99,23 @@ class HttpConsumersTest {
         queue.put(Message.to(TopicName.of("t")).text("b").build());
         HttpConsumer consumer = open();
         List<Held> answered = new ArrayList<>();
-        consumer.receive(receive(answered::addAll));
+        List<Held> earlier = new ArrayList<>();
         // An earlier receive takes the only slot after this one was admitted.
-        Held earlier =
-                consumer.held().add(Objects.requireNonNull(consumer.session().receiveNow()));
+        engine.spy().intercept(DeliverySession.class, "present", call -> {
+            engine.spy().restore(DeliverySession.class, "present");
+            consumer.receive(receive(answered::addAll));
+            return call.proceed();
+        });
+        consumer.receive(receive(earlier::addAll));
 
+        tasks.remove().run();
         tasks.remove().run();
 
         assertThat(engine.spy().calls(DeliverySession.class, "whenAvailable")).isEmpty();
         assertThat(tasks).isEmpty();
         assertThat(answered).isEmpty();
 
-        consumer.notReached(List.of(earlier));
+        consumer.notReached(earlier);
         tasks.remove().run();
 
         assertThat(answered).extracting(held -> held.delivery().msgId()).containsExactly(1L);
@@ -153,7 +157,7 @@ class HttpConsumersTest {
         ConsumerKey key = consumers.newKey("default", EndpointKind.QUEUE, "q", "client");
 
         assertThatExceptionOfType(BrokerException.class)
-                .isThrownBy(() -> consumers.open(key, OPTIONS, () -> {
+                .isThrownBy(() -> consumers.open(key, OPTIONS, engine.observed().vpn("default"), () -> {
                     Flow bound = redelivery.bind(
                             Caller.management("default"), new BindRequest(EndpointKind.QUEUE, "q", "client"));
                     consumers.stop();

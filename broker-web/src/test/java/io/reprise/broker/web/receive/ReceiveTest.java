@@ -247,7 +247,7 @@ class ReceiveTest {
     void passesOnWhyTheMessagesCanNotBeRead() {
         ReceivingClient client = client();
         put(server, "a");
-        server.spy().refuse(DeliverySession.class, "receiveNow", ErrorCode.DATABASE_UNAVAILABLE);
+        server.spy().refuse(DeliverySession.class, "takeNow", ErrorCode.DATABASE_UNAVAILABLE);
 
         Answer answer = client.receive("{}");
 

@@ -8,29 +8,31 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.apache.qpid.jms.meta.JmsConsumerId;
 import org.apache.qpid.jms.meta.JmsConsumerInfo;
-import org.jspecify.annotations.Nullable;
 
 /** A session of a client, as the provider knows it: its work and its consumers. Thread-safe as its parts are. */
 public final class ClientSession {
     private final SessionWork work;
     private final Executor executor;
     private final Consumer<ClientDelivery> dispatch;
-    private final ListenerPump.Troubles troubles;
+    private final ListenerDelivery.Failures failures;
     private final Map<JmsConsumerId, ConsumerLink> links = new ConcurrentHashMap<>();
-    private final Map<JmsConsumerId, ListenerPump> pumps = new ConcurrentHashMap<>();
+    private final Map<JmsConsumerId, ListenerDelivery> listeners = new ConcurrentHashMap<>();
 
     /**
      * A session without consumers.
      *
      * @param dispatch hands a buffered message to the client
-     * @param troubles is told what goes wrong while a listener waits
+     * @param failures is told what goes wrong while a listener waits
      */
     public ClientSession(
-            SessionWork work, Executor executor, Consumer<ClientDelivery> dispatch, ListenerPump.Troubles troubles) {
+            SessionWork work,
+            Executor executor,
+            Consumer<ClientDelivery> dispatch,
+            ListenerDelivery.Failures failures) {
         this.work = work;
         this.executor = executor;
         this.dispatch = dispatch;
-        this.troubles = troubles;
+        this.failures = failures;
     }
 
     public SessionWork work() {
@@ -40,12 +42,11 @@ public final class ClientSession {
     public void addConsumer(ConsumerLink link) {
         JmsConsumerInfo info = link.info();
         links.put(info.getId(), link);
-        pumps.put(info.getId(), new ListenerPump(link, executor, dispatch, troubles));
     }
 
     public void removeConsumer(JmsConsumerId id) {
         ConsumerLink link = links.remove(id);
-        pumps.remove(id);
+        listeners.remove(id);
         if (link != null) {
             link.close();
         }
@@ -64,16 +65,25 @@ public final class ClientSession {
 
     /** The consumer takes messages: one, if it has a listener; one who receives asks by pulling. */
     public void start(JmsConsumerInfo info) {
-        ListenerPump pump = pump(info);
-        if (pump != null && info.isListener()) {
-            pump.request();
+        ConsumerLink link = links.get(info.getId());
+        if (link != null && info.isListener()) {
+            // Created on demand: the broker refers to a receiver, which would hide a leaked connection.
+            listeners
+                    .computeIfAbsent(
+                            info.getId(),
+                            id -> new ListenerDelivery(
+                                    link,
+                                    handler -> link.openReceiver(work.vpn(), executor, handler),
+                                    dispatch,
+                                    failures))
+                    .request();
         }
     }
 
     public void stop(JmsConsumerInfo info) {
-        ListenerPump pump = pump(info);
-        if (pump != null) {
-            pump.pause();
+        ListenerDelivery listener = listeners.get(info.getId());
+        if (listener != null) {
+            listener.pause();
         }
     }
 
@@ -81,9 +91,5 @@ public final class ClientSession {
     public void close() {
         List.copyOf(links.keySet()).forEach(this::removeConsumer);
         work.close();
-    }
-
-    private @Nullable ListenerPump pump(JmsConsumerInfo info) {
-        return pumps.get(info.getId());
     }
 }

@@ -1,5 +1,8 @@
 package io.reprise.broker.ra.jms.session;
 
+import io.reprise.broker.model.consumer.DeliveryHandler;
+import io.reprise.broker.model.consumer.Receiver;
+import io.reprise.broker.model.consumer.Settler;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
@@ -9,6 +12,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.qpid.jms.meta.JmsConsumerInfo;
@@ -55,8 +59,8 @@ public final class ConsumerLink {
         return info;
     }
 
-    DeliverySession line() {
-        return line;
+    Receiver openReceiver(Settler vpn, Executor executor, DeliveryHandler handler) {
+        return Receiver.of(vpn, flow, line, executor, handler);
     }
 
     /**
@@ -68,27 +72,22 @@ public final class ConsumerLink {
      */
     @Nullable
     ClientDelivery receive(long timeoutMillis) throws JMSException {
-        return buffered(() -> await(timeoutMillis));
-    }
-
-    /** The next message if one is there now, buffered; else as {@link #receive}. */
-    @Nullable
-    ClientDelivery receiveNow() throws JMSException {
-        return buffered(line::receiveNow);
+        ClientDelivery next = buffered(() -> await(timeoutMillis));
+        if (next == null) {
+            requireAlive();
+        }
+        return next;
     }
 
     /** The engine session stays open meanwhile: closing it would count a message that the application has not seen. */
-    private @Nullable ClientDelivery buffered(Supplier<@Nullable Delivery> source) throws JMSException {
+    @Nullable
+    ClientDelivery buffered(Supplier<@Nullable Delivery> source) {
         synchronized (this) {
             receiving++;
         }
         try {
             Delivery delivery = source.get();
-            if (delivery != null) {
-                return buffer(delivery);
-            }
-            requireAlive();
-            return null;
+            return delivery == null ? null : buffer(delivery);
         } finally {
             synchronized (this) {
                 receiving--;
@@ -119,7 +118,7 @@ public final class ConsumerLink {
                 && !Thread.currentThread().isInterrupted();
     }
 
-    private void requireAlive() throws JMSException {
+    void requireAlive() throws JMSException {
         if (!flow.endReason().isEmpty() && !isClosing()) {
             throw new jakarta.jms.IllegalStateException(
                     "consumer of " + info.getDestination() + " was ended by the broker: " + flow.endReason());

@@ -44,6 +44,10 @@ public final class SessionWork {
         this.executor = executor;
     }
 
+    MessageVpn vpn() {
+        return vpn;
+    }
+
     /** Whether a send now would be committed by itself, not with other work. */
     public boolean sendsAlone() {
         return !branch.isJoined() && mode != AcknowledgeMode.TRANSACTED;
