@@ -53,7 +53,7 @@ public final class EngineDelivery implements Delivery {
     private final AckRef ref;
     private final MessageSlot slot;
     private final ReplicationGroupMsgId groupMsgId;
-    private final Message message;
+    private @Nullable Message message;
     private final long spooledTimeMillis;
     private final long expirationMillis;
     private final int deliveryCount;
@@ -108,7 +108,14 @@ public final class EngineDelivery implements Delivery {
 
     @Override
     public Message message() {
-        return message;
+        return Objects.requireNonNull(message, "The content of a sent delivery is not retained");
+    }
+
+    /** Moves the content to the returned object. */
+    SentDelivery detachContent() {
+        SentDelivery sent = new SentDelivery(this, message());
+        message = null;
+        return sent;
     }
 
     @Override

@@ -105,8 +105,8 @@ final class LinkReceiver implements RemoteReceiver {
     }
 
     @Override
-    public void enlist(long token) {
-        onLink(own -> own.enlist(token));
+    public @Nullable Delivery enlist(long token) {
+        return link == null ? null : link.enlist(token);
     }
 
     @Override

@@ -53,7 +53,7 @@ final class RemoteLink implements DeliverySession {
                     open.add(next);
                     gate.sent(this, next);
                     drainsEmpty = false;
-                    return next;
+                    return next.detachContent();
                 }
                 session.giveBack(next);
             }
@@ -127,13 +127,15 @@ final class RemoteLink implements DeliverySession {
         answer(token, delivery -> {});
     }
 
-    void enlist(long token) {
+    @Nullable
+    Delivery enlist(long token) {
         synchronized (connection) {
             EngineDelivery delivery = session.find(token);
             if (delivery != null && open.contains(delivery)) {
                 answered(delivery);
                 connection.enlisted().add(delivery);
             }
+            return delivery;
         }
     }
 

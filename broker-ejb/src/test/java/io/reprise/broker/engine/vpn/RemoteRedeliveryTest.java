@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.consumer.RemoteConnection;
 import io.reprise.broker.model.consumer.RemoteReceiver;
+import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -207,13 +209,11 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     void aTransactionOutlivesItsLink() {
         publish("q", "a", "b");
         Link link = connect();
-        link.receiver.enlist(link.token(0));
+        Delivery enlisted = Objects.requireNonNull(link.receiver.enlist(link.token(0)));
         link.receiver.enlist(link.token(1));
         link.receiver.close();
 
-        broker.vpn()
-                .commit(WorkUnit.acknowledging(link.handler.deliveries.get(0)))
-                .orThrow();
+        broker.vpn().commit(WorkUnit.acknowledging(enlisted)).orThrow();
         settle(link, 1, Outcome.FAIL);
 
         assertThat(backlog("q")).containsExactly("b:1");

@@ -1,20 +1,26 @@
 package io.reprise.broker.model.consumer;
 
+import io.reprise.broker.model.delivery.Delivery;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A receiver for a consumer in another process: an AMQP link or an MQTT session.
  *
  * <p>The broker cannot know when that consumer presents a message, so {@link #present} is not used. A delivery is <em>sent</em> when the
  * handler gets it, and <em>open</em> until it is settled, enlisted or acknowledged in a submitted work unit. {@link #close} is an orderly
  * close: open deliveries return unchanged, and enlisted ones stay with their transaction. From its third release by a receiver with credit, a message
- * returns only after a second.
+ * returns only after a second. The broker does not retain the content of a sent delivery; keep only its token.
  */
 public interface RemoteReceiver extends Receiver {
 
     /**
      * The consumer accepted the delivery in an unfinished transaction. To commit, acknowledge it in a work unit; to roll back, settle it
      * with {@link Outcome#FAIL}. Both work after this receiver has closed. It fails if the connection ends first.
+     *
+     * @return what to acknowledge, without its content; null if nothing needs acknowledging
      */
-    void enlist(long token);
+    @Nullable
+    Delivery enlist(long token);
 
     /** Returns the message uncounted, and does not send it to this receiver again. It expires if it is due. */
     void withhold(long token);

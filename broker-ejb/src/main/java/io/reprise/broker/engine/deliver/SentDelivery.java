@@ -1,0 +1,50 @@
+package io.reprise.broker.engine.deliver;
+
+import io.reprise.broker.model.delivery.DeadLetter;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import java.util.Optional;
+
+/** A delivery with its content, for a remote consumer's handler. The engine keeps only the delivery while the client prefetches. */
+record SentDelivery(EngineDelivery delivery, Message message) implements Delivery {
+    @Override
+    public long token() {
+        return delivery.token();
+    }
+
+    @Override
+    public boolean doubted() {
+        return delivery.doubted();
+    }
+
+    @Override
+    public long msgId() {
+        return delivery.msgId();
+    }
+
+    @Override
+    public ReplicationGroupMsgId replicationGroupMsgId() {
+        return delivery.replicationGroupMsgId();
+    }
+
+    @Override
+    public long spooledTimeMillis() {
+        return delivery.spooledTimeMillis();
+    }
+
+    @Override
+    public long expirationMillis() {
+        return delivery.expirationMillis();
+    }
+
+    @Override
+    public int deliveryCount() {
+        return delivery.deliveryCount();
+    }
+
+    @Override
+    public Optional<DeadLetter> deadLetter() {
+        return delivery.deadLetter();
+    }
+}
