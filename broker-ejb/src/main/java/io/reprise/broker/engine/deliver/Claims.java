@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -169,6 +170,15 @@ final class Claims {
         }
         result.sort(Comparator.comparingLong(EngineDelivery::token));
         return result;
+    }
+
+    boolean anyOf(Predicate<EngineSession> sessions) {
+        return inFlight.values().stream().anyMatch(claim -> sessions.test(claim.session));
+    }
+
+    /** Makes all waiting sessions look again, as after a return. */
+    void wakeAll() {
+        returned = true;
     }
 
     boolean isEmpty() {

@@ -125,6 +125,7 @@ final class DispatchMonitor {
     boolean mayTake(EngineSession session) {
         return !session.isOver()
                 && isActive(session.flow())
+                && !places.solo().blocks(session)
                 && session.flow().hasRoom(config.settings().maxDeliveredUnackedMsgsPerFlow())
                 && !places.claims().mustReturnBefore(session, config.settings().accessType() == AccessType.EXCLUSIVE);
     }

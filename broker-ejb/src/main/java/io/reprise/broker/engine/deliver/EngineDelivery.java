@@ -203,6 +203,10 @@ public final class EngineDelivery implements Delivery {
         return outlook.suspect() || outlook.strikes().isPresent();
     }
 
+    boolean isLastAttemptOfSuspect() {
+        return outlook.suspect() && policy().isExhausted(deliveryCount);
+    }
+
     /** How often the message was the oldest open delivery of a link whose connection was lost. */
     int strikes() {
         return outlook.strikes().orElse(0);

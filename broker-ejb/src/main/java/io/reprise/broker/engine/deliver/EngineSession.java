@@ -41,6 +41,7 @@ final class EngineSession implements DeliverySession {
     private volatile @Nullable Runnable onClosed;
     private volatile boolean signalled;
     private volatile boolean closed;
+    private volatile boolean remote;
 
     EngineSession(EndpointDispatch dispatch, EngineFlow flow) {
         this.dispatch = dispatch;
@@ -54,6 +55,14 @@ final class EngineSession implements DeliverySession {
 
     RecentFailures failures() {
         return dispatch.failures();
+    }
+
+    void markRemote() {
+        remote = true;
+    }
+
+    boolean isRemote() {
+        return remote;
     }
 
     EngineFlow flow() {

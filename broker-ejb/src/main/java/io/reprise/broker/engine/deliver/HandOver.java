@@ -140,7 +140,7 @@ final class HandOver {
             if (!monitor.isCurrent(delivery) || !monitor.places().claims().isOf(session, delivery.msgId())) {
                 return false;
             }
-            taken = !session.isOver();
+            taken = !session.isOver() && monitor.places().solo().admits(delivery, monitor);
             moves = taken && monitor.horizon().shouldMove(priority, delivery.msgId());
             if (taken) {
                 monitor.places().read(delivery);

@@ -21,6 +21,7 @@ final class MessagePlaces {
     private final FreeMessages free = new FreeMessages();
     private final Buffers buffers = new Buffers(free);
     private final Claims claims = new Claims();
+    private final SoloAttempts solo = new SoloAttempts(claims);
     private final RemoteNotes remote = new RemoteNotes();
     private final Delays delays = new Delays();
     private final OutOfReach outOfReach = new OutOfReach();
@@ -99,6 +100,7 @@ final class MessagePlaces {
         }
         expirations.remove(msgId);
         remote.forget(msgId);
+        solo.forget(msgId);
         assert facts.holds(msgId, end);
     }
 
@@ -343,6 +345,10 @@ final class MessagePlaces {
 
     RemoteNotes remote() {
         return remote;
+    }
+
+    SoloAttempts solo() {
+        return solo;
     }
 
     Delays delays() {

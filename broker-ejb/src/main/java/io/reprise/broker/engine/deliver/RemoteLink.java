@@ -26,6 +26,7 @@ final class RemoteLink implements DeliverySession {
         this.connection = connection;
         this.gate = gate;
         this.session = session;
+        session.markRemote();
         this.returns = session.dispatch().remoteReturns();
     }
 

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import java.util.Optional;
@@ -46,5 +47,15 @@ record SentDelivery(EngineDelivery delivery, Message message) implements Deliver
     @Override
     public Optional<DeadLetter> deadLetter() {
         return delivery.deadLetter();
+    }
+
+    @Override
+    public int replay() {
+        return delivery.replay();
+    }
+
+    @Override
+    public void recordFailure(DeliveryFailure failure) {
+        delivery.recordFailure(failure);
     }
 }

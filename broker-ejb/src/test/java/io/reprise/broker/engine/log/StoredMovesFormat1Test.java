@@ -35,6 +35,16 @@ class StoredMovesFormat1Test {
                 .isEqualTo(HexFormat.of().formatHex(golden()));
     }
 
+    @Test
+    void storesADoubtAsTagAndFourVarints() {
+        EntryHead head = new EntryHead(15, 1, 0, 0, List.of(), List.of(new Effect.Doubted(300, 1, 15, 3)));
+
+        byte[] stored = EntryCodec.encode(head);
+
+        assertThat(HexFormat.of().formatHex(stored)).contains("28ac02010f03");
+        assertThat(EntryCodec.decode(stored).effects()).isEqualTo(head.effects());
+    }
+
     private static EntryHead head() {
         long time = 1_700_000_000_000L;
         MessageSlot dead = moved(

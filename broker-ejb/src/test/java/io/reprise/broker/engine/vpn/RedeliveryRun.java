@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /** One random run of {@link RedeliveryModelTest}: the steps. */
 final class RedeliveryRun extends RedeliveryWorld {
@@ -120,11 +121,27 @@ final class RedeliveryRun extends RedeliveryWorld {
         }
         Delivery delivery = consumer.session.receive(NOW);
         if (delivery == null) {
-            assertThat(mustCome).as("to be delivered").isEmpty();
+            if (!mayWaitForASoloAttempt(consumer)) {
+                assertThat(mustCome).as("to be delivered").isEmpty();
+            }
         } else {
             presented(consumer, delivery, mayCome, mustCome);
         }
         broker.awaitCommitter();
+    }
+
+    /** Another session holds a message, and a suspect is at its last attempt for some consumer of the queue. */
+    private boolean mayWaitForASoloAttempt(Consumer consumer) {
+        List<Consumer> ofQueue =
+                consumers.stream().filter(each -> each.queue == consumer.queue).toList();
+        return ofQueue.stream()
+                        .flatMap(each -> each.hands.stream())
+                        .anyMatch(held -> held.session() != consumer.session)
+                && model.on(consumer.queue).stream()
+                        .anyMatch(copy -> copy.suspect
+                                && ofQueue.stream()
+                                        .anyMatch(
+                                                each -> RedeliveryModel.isExhausted(each.limit(), copy.attempts + 1)));
     }
 
     private void presented(Consumer consumer, Delivery delivery, List<Copy> mayCome, List<Copy> mustCome) {

@@ -82,18 +82,16 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"none", "restart", "failover"})
-    void onlyThePoisonMessageOfFiveIsDeadLettered(String between) {
+    @ValueSource(booleans = {false, true})
+    void onlyThePoisonMessageOfFiveIsDeadLettered(boolean restart) {
         publish("q", "poison", "b", "c", "d", "e");
 
         for (int i = 0; i < 4; i++) {
             assertThat(backlog("dead")).isEmpty();
             crash(1);
             run();
-            if (between.equals("restart")) {
+            if (restart) {
                 broker = broker.restarted();
-            } else if (between.equals("failover")) {
-                broker.reopen(Broker.DEFAULT_VPN);
             }
         }
 

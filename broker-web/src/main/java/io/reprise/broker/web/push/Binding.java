@@ -1,11 +1,6 @@
 package io.reprise.broker.web.push;
 
-import java.util.Objects;
-import io.reprise.broker.model.vpn.MessageVpn;
-import java.util.concurrent.Executor;
-
 import io.reprise.broker.model.consumer.DeliveryHandler;
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
@@ -18,6 +13,9 @@ import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.push.QueueBindingAttributes;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.util.Objects;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**

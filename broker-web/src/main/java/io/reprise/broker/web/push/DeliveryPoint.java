@@ -8,7 +8,6 @@ import io.reprise.broker.model.management.PushFigures;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.work.SerialWork;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
@@ -65,8 +64,6 @@ final class DeliveryPoint {
     private ClientIdentity identity() {
         return new ClientIdentity(clientName(), ClientIdentity.IN_SERVER, true);
     }
-
-
 
     /** Whether it has ended: nothing of it is being posted. */
     boolean hasEnded() {

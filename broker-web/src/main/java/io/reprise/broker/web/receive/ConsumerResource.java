@@ -42,7 +42,10 @@ public final class ConsumerResource extends EngineResource {
         String client = key.user() + "@" + call.request().getRemoteAddr();
         Caller caller = Caller.client(call.vpn(), Callers.of(call.request()));
         HttpConsumer made = consumers.open(
-                key, options, routing.connect(caller), () -> redelivery.bind(caller, options.bindRequest(key.kind(), call.endpoint(), client)));
+                key,
+                options,
+                routing.connect(caller),
+                () -> redelivery.bind(caller, options.bindRequest(key.kind(), call.endpoint(), client)));
         Map<String, Object> answer = new LinkedHashMap<>();
         answer.put("consumerId", key.id());
         answer.put("active", made.isActive());

@@ -50,7 +50,8 @@ class HttpConsumersTest {
         ConsumerKey key = consumers.newKey("default", EndpointKind.QUEUE, "q", "client");
         return consumers.open(
                 key,
-                OPTIONS, engine.observed().vpn("default"),
+                OPTIONS,
+                engine.observed().vpn("default"),
                 () -> redelivery.bind(
                         Caller.management("default"), new BindRequest(EndpointKind.QUEUE, "q", "client")));
     }
