@@ -12,6 +12,7 @@ import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Unknown;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * intake is closed or it can't go on.
  */
 final class Committer implements Runnable {
-    private static final System.Logger LOG = System.getLogger(Committer.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(Committer.class);
 
     /** An entry's bound [LOG.md L4]; larger content was uploaded beforehand. */
     static final int MAX_ENTRY_BYTES = 1 << 20;

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -172,7 +173,7 @@ public final class Intake {
             if (interrupted) {
                 // The server interrupts its threads before it stops the adapter; the drain comes after that [LOG.md
                 // L29].
-                System.getLogger(Intake.class.getName()).log(System.Logger.Level.DEBUG, "interrupt ignored");
+                SafeLogger.of(Intake.class).log(System.Logger.Level.DEBUG, "interrupt ignored");
             }
         } finally {
             idle = false;

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.commit;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.ArrayList;
@@ -202,8 +203,7 @@ public abstract class Operation implements PendingOutcome {
         try {
             told.executor().execute(() -> told.consumer().accept(how));
         } catch (RejectedExecutionException e) {
-            System.getLogger(Operation.class.getName())
-                    .log(System.Logger.Level.DEBUG, "listener's executor refused", e);
+            SafeLogger.of(Operation.class).log(System.Logger.Level.DEBUG, "listener's executor refused", e);
         }
     }
 }

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EntryIndex;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.store.VpnStore;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.store.LogEntry;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * gap [spec 3.2, LOG.md L28]. Before anyone is served; on the recovering thread.
  */
 final class SubjectRecovery {
-    private static final System.Logger LOG = System.getLogger(SubjectRecovery.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(SubjectRecovery.class);
     private static final int ENTRIES_A_PAGE = 128;
     private static final int SCATTERED_A_PAGE = 1_000;
     private static final long PAGE_BYTES = 4 << 20;

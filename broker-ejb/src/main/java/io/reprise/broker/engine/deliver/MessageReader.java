@@ -9,6 +9,7 @@ import io.reprise.broker.engine.state.EntryIndex;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.Arrays;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * nothing, and a backlog of any size costs no more memory than the cache. Thread-safe; blocks for the database on a miss.
  */
 public final class MessageReader {
-    private static final System.Logger LOG = System.getLogger(MessageReader.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(MessageReader.class);
     private static final int READ_AHEAD_ENTRIES = 64;
     private static final long READ_AHEAD_BYTES = 1 << 20;
 

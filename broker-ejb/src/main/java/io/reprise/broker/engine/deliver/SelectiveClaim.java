@@ -4,6 +4,7 @@ import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * thread that receives.
  */
 final class SelectiveClaim {
-    private static final System.Logger LOG = System.getLogger(SelectiveClaim.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(SelectiveClaim.class);
 
     private final EndpointDispatch dispatch;
     private final EngineSession session;

@@ -5,6 +5,7 @@ import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.store.Vpn;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * change is on disk; anyone reads it. Concurrent maps guard it.
  */
 public final class EndpointDirectory {
-    private static final System.Logger LOG = System.getLogger(EndpointDirectory.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(EndpointDirectory.class);
 
     private final Map<Long, EndpointConfig> byId = new ConcurrentHashMap<>();
     /** Of those that don't keep everything. */

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.live;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.work.SerialWork;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.function.Supplier;
  * himself. Nobody is called while it works: who is to be signalled is so afterwards. Thread-safe.
  */
 final class LiveLoop {
-    private static final System.Logger LOG = System.getLogger(LiveLoop.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(LiveLoop.class);
 
     private static final Heard DONE = new Heard.Task(() -> {});
 

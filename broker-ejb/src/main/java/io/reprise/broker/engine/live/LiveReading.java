@@ -7,6 +7,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.live.LiveEvent.Received;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveMessageType;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.Message;
 import java.util.OptionalLong;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes events of what a stream is to hand out: reads what is not in memory. Any thread; blocks for the database. */
 final class LiveReading {
-    private static final System.Logger LOG = System.getLogger(LiveReading.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(LiveReading.class);
 
     private final LiveParts parts;
     private final LiveCounters counters;

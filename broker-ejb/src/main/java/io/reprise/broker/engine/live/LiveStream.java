@@ -7,6 +7,7 @@ import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubscription;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LiveStream extends Subscriber implements LiveSubscription, Revocable {
 
-    private static final System.Logger LOG = System.getLogger(LiveStream.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(LiveStream.class);
 
     private enum State {
         /** Something can be polled, or may be. */

@@ -11,6 +11,7 @@ import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * anybody's way. One thread at a time.
  */
 final class EngineBrowse implements Browse {
-    private static final System.Logger LOG = System.getLogger(EngineBrowse.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(EngineBrowse.class);
 
     private final VpnCore core;
     private final long originBits;

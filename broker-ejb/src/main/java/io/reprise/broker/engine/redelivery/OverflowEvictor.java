@@ -9,6 +9,7 @@ import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.endpoint.OverflowPolicy;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * endpoints now and then, for what a restart left over and for dead message queues that have room again. One thread at a time.
  */
 public final class OverflowEvictor implements Duty {
-    private static final System.Logger LOG = System.getLogger(OverflowEvictor.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(OverflowEvictor.class);
     private static final int BATCH = 1_000;
 
     private final VpnCore core;

@@ -11,6 +11,7 @@ import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.LogDamage;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +27,7 @@ import java.util.function.Supplier;
  * administrator export, repair or delete the VPN. Thread-safe.
  */
 public final class DamagedVpn {
-    private static final System.Logger LOG = System.getLogger(DamagedVpn.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(DamagedVpn.class);
     private static final Set<ErrorCode> DAMAGE =
             Set.of(ErrorCode.CORRUPT_ENTRY_HEAD, ErrorCode.CORRUPT_CHECKPOINT, ErrorCode.LOG_INCOMPLETE);
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(30);

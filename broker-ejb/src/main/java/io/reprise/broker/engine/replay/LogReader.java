@@ -7,6 +7,7 @@ import io.reprise.broker.engine.state.LoggedIndex;
 import io.reprise.broker.engine.state.LoggedIndex.Cut;
 import io.reprise.broker.engine.state.LoggedIndex.LoggedEntry;
 import io.reprise.broker.engine.store.VpnStore;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * read is short [LOG.md L18].
  */
 public final class LogReader {
-    private static final System.Logger LOG = System.getLogger(LogReader.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(LogReader.class);
 
     private static final int ENTRIES_A_PAGE = 128;
     /** No further head once so many bytes of them were read. */

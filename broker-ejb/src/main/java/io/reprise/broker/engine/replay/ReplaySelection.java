@@ -6,6 +6,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.store.StoreUnavailableException;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Which messages of the log a replay of an endpoint selects: by topic, and by the endpoint's own selector, if it has one [spec 4.1]. */
 final class ReplaySelection {
-    private static final System.Logger LOG = System.getLogger(ReplaySelection.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(ReplaySelection.class);
 
     private static final long THE_ENDPOINT = 1;
 

@@ -9,6 +9,7 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.Idempotent;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.selector.SelectorParser;
@@ -24,7 +25,7 @@ import java.util.Optional;
  * deleted by unsubscribing [JMS 3.1 §8.3.3]. An administrator's endpoint of the right name serves as well. Thread-safe.
  */
 final class DurableSubscriptions {
-    private static final Logger LOG = System.getLogger(DurableSubscriptions.class.getName());
+    private static final Logger LOG = SafeLogger.of(DurableSubscriptions.class);
 
     private final EndpointAdministration endpoints;
 

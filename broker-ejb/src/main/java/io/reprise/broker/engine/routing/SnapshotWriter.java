@@ -7,6 +7,7 @@ import io.reprise.broker.engine.live.LiveStore.Ready;
 import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.engine.routing.SnapshotOperation.Item;
 import io.reprise.broker.engine.store.VpnStore;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.CommitOutcome.Unknown;
@@ -97,8 +98,7 @@ final class SnapshotWriter {
         try {
             background.execute(() -> store.deleteUploads(uploads));
         } catch (RejectedExecutionException e) {
-            System.getLogger(SnapshotWriter.class.getName())
-                    .log(System.Logger.Level.DEBUG, "uploads are left to the next start", e);
+            SafeLogger.of(SnapshotWriter.class).log(System.Logger.Level.DEBUG, "uploads are left to the next start", e);
         }
     }
 

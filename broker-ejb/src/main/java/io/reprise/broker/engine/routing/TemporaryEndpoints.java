@@ -20,6 +20,7 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,7 +38,7 @@ import java.util.function.Consumer;
  * first entry after. What can't be deleted at once is tried again by this as a duty. Thread-safe.
  */
 public final class TemporaryEndpoints implements Duty {
-    private static final System.Logger LOG = System.getLogger(TemporaryEndpoints.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(TemporaryEndpoints.class);
 
     private final VpnCore core;
     /** By endpoint id; the committer's thread only. */

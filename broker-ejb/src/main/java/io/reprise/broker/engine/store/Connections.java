@@ -1,11 +1,12 @@
 package io.reprise.broker.engine.store;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import java.sql.Connection;
 import java.sql.SQLException;
 
 /** Ways to end a connection. */
 final class Connections {
-    private static final System.Logger LOG = System.getLogger(Connections.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(Connections.class);
 
     private Connections() {}
 

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.store.StoreUnavailableException;
+import io.reprise.broker.model.logging.SafeLogger;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -19,7 +20,7 @@ final class ConfirmedClock implements InstantSource {
     /** A refused jump is asked about again after so long. */
     static final long ASK_AGAIN_NANOS = 10_000_000_000L;
 
-    private static final System.Logger LOG = System.getLogger(ConfirmedClock.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(ConfirmedClock.class);
     private static final long MARK_EVERY_NANOS = 1_000_000_000L;
 
     private final InstantSource wallClock;

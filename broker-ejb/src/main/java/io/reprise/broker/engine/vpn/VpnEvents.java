@@ -11,6 +11,7 @@ import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import io.reprise.broker.engine.log.Effect.Trimmed;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.EventCode;
 import io.reprise.broker.model.management.Events;
 import io.reprise.broker.model.management.TransactionView;
@@ -150,8 +151,7 @@ final class VpnEvents implements CommitListener {
         try {
             background.execute(() -> events.happened(code, vpn, times, what));
         } catch (RejectedExecutionException e) {
-            System.getLogger(VpnEvents.class.getName())
-                    .log(System.Logger.Level.DEBUG, "event not told: the server is stopping", e);
+            SafeLogger.of(VpnEvents.class).log(System.Logger.Level.DEBUG, "event not told: the server is stopping", e);
         }
     }
 }

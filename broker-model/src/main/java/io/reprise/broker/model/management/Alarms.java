@@ -1,5 +1,6 @@
 package io.reprise.broker.model.management;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.Optional;
  * {@code broker.shared(Alarms.class, Alarms::new)}. Guarded by its monitor; of this server's memory only.
  */
 public final class Alarms {
-    private static final System.Logger LOG = System.getLogger(Alarms.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(Alarms.class);
     private static final int KEPT = 100;
 
     private final Map<Key, AlarmView> holding = new LinkedHashMap<>();

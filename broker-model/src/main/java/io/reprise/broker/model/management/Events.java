@@ -1,5 +1,6 @@
 package io.reprise.broker.model.management;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -9,7 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
  * to be called by the committer.
  */
 public final class Events {
-    private static final System.Logger LOG = System.getLogger(Events.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(Events.class);
 
     private final Map<Key, LongAdder> counts = new ConcurrentHashMap<>();
 

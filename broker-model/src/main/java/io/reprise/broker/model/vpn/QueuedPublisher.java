@@ -2,6 +2,7 @@ package io.reprise.broker.model.vpn;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
@@ -117,7 +118,7 @@ final class QueuedPublisher implements Publisher {
         } catch (BrokerException e) {
             return PendingOutcome.refused(e);
         } catch (RuntimeException e) {
-            System.getLogger(QueuedPublisher.class.getName()).log(System.Logger.Level.ERROR, "Publishing failed", e);
+            SafeLogger.of(QueuedPublisher.class).log(System.Logger.Level.ERROR, "Publishing failed", e);
             return PendingOutcome.of(new CommitOutcome.Unknown("Publishing failed; see the broker's log"));
         }
     }

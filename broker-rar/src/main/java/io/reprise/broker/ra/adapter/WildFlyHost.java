@@ -2,6 +2,7 @@ package io.reprise.broker.ra.adapter;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.environment.ServerNaming;
 import io.reprise.broker.ra.wire.WireHost;
 import java.lang.management.ManagementFactory;
@@ -15,7 +16,7 @@ import javax.net.ssl.SSLContext;
 
 /** The server's threads, TLS contexts and state, reached without linking against a WildFly class. */
 final class WildFlyHost {
-    private static final System.Logger LOG = System.getLogger(WildFlyHost.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(WildFlyHost.class);
     private static final String THREAD_FACTORY = "java:jboss/ee/concurrency/factory/default";
 
     private WildFlyHost() {}

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.artemis;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot.Destination;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * outside WildFly and while its management model cannot be read. A call can take milliseconds. Thread-safe.
  */
 public final class ArtemisServer {
-    private static final Logger LOG = System.getLogger(ArtemisServer.class.getName());
+    private static final Logger LOG = SafeLogger.of(ArtemisServer.class);
     private static final String SERVER = "";
     private static final String[] DEPLOYMENTS = {"deployment=*,", "deployment=*,subdeployment=*,"};
 

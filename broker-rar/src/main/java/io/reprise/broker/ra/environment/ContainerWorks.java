@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.environment;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import jakarta.resource.spi.BootstrapContext;
 import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.work.HintsContext;
@@ -22,7 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * so a timer's thread of the server does the handing over, and another one keeps the time.
  */
 public final class ContainerWorks implements Works {
-    private static final Logger LOG = System.getLogger(ContainerWorks.class.getName());
+    private static final Logger LOG = SafeLogger.of(ContainerWorks.class);
     private static final Duration RETRY = Duration.ofMillis(100);
 
     private final WorkManager manager;

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.environment;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.xa.NamedResource;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What the adapter does with the transaction of the calling thread, which the container begins and ends. Thread-safe. */
 public final class ServerTransactions {
-    private static final Logger LOG = System.getLogger(ServerTransactions.class.getName());
+    private static final Logger LOG = SafeLogger.of(ServerTransactions.class);
 
     /**
      * The connection factory of META-INF/ironjacamar.xml, by which the server recovers the adapter's branches: those of all VPNs, or it

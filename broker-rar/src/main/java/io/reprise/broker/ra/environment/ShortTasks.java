@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.environment;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.work.SerialWork;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -12,7 +13,7 @@ import java.util.concurrent.Executor;
  * outcomes a second are not thousands of works. Thread-safe.
  */
 public final class ShortTasks implements Executor {
-    private static final Logger LOG = System.getLogger(ShortTasks.class.getName());
+    private static final Logger LOG = SafeLogger.of(ShortTasks.class);
 
     private final SerialWork work;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();

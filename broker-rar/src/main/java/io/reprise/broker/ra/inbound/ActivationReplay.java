@@ -4,6 +4,7 @@ import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorKind;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.ra.jms.options.ReplayWish;
 import java.lang.System.Logger;
@@ -16,7 +17,7 @@ import java.util.Optional;
  * time.
  */
 final class ActivationReplay {
-    private static final Logger LOG = System.getLogger(ActivationReplay.class.getName());
+    private static final Logger LOG = SafeLogger.of(ActivationReplay.class);
 
     private final String name;
     private final InstantSource clock;

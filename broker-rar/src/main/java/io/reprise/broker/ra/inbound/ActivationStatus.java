@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.ActivationState;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -8,7 +9,7 @@ import java.time.InstantSource;
 
 /** What an activation is doing, why, and since when. Guarded by its activation. */
 final class ActivationStatus {
-    private static final Logger LOG = System.getLogger(ActivationStatus.class.getName());
+    private static final Logger LOG = SafeLogger.of(ActivationStatus.class);
 
     private static final String STANDBY_REASON =
             "Receives nothing: another consumer is active on the exclusive endpoint"

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot;
 import io.reprise.broker.ra.environment.Works;
 import java.lang.System.Logger;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * and connection factories are still appearing. Thread-safe.
  */
 public final class ActivationWatch {
-    private static final Logger LOG = System.getLogger(ActivationWatch.class.getName());
+    private static final Logger LOG = SafeLogger.of(ActivationWatch.class);
     private static final long FIRST_DELAY_MILLIS = 200;
     private static final long LONGEST_DELAY_MILLIS = 10_000;
 

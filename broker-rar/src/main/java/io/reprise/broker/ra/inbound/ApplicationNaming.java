@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
@@ -14,7 +15,7 @@ import javax.naming.NamingException;
  * endpointActivation}, but a destination in them may be bound later, so their contexts are captured then.
  */
 final class ApplicationNaming implements DestinationResolver.Naming {
-    private static final Logger LOG = System.getLogger(ApplicationNaming.class.getName());
+    private static final Logger LOG = SafeLogger.of(ApplicationNaming.class);
 
     private final DestinationResolver.Naming server;
     private final Map<String, Context> namespaces = new HashMap<>();

@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.environment.ServerTransactions;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * message [JCA 2.1 §13.5.6, WILDFLY.md 1]. One thread at a time.
  */
 final class BeanEndpoint {
-    private static final Logger LOG = System.getLogger(BeanEndpoint.class.getName());
+    private static final Logger LOG = SafeLogger.of(BeanEndpoint.class);
     private static final Method ON_MESSAGE = onMessage();
     private static final int MAX_REASONS = 5;
 

@@ -10,6 +10,7 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.Idempotent;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -25,7 +26,7 @@ import java.util.Optional;
 
 /** One attempt to bind an activation: the endpoint is created where that is asked for, gets what it lacks, and is bound. */
 final class EndpointSetup {
-    private static final Logger LOG = System.getLogger(EndpointSetup.class.getName());
+    private static final Logger LOG = SafeLogger.of(EndpointSetup.class);
 
     private final Broker broker;
     private final Caller caller;

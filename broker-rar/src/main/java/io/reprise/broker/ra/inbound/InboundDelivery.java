@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
@@ -22,7 +23,7 @@ import javax.transaction.xa.XAResource;
 
 /** All activations of an adapter, told apart by the identity of the container's objects [WILDFLY.md 10]. Thread-safe. */
 public final class InboundDelivery {
-    private static final Logger LOG = System.getLogger(InboundDelivery.class.getName());
+    private static final Logger LOG = SafeLogger.of(InboundDelivery.class);
 
     private final AdapterEnvironment environment;
     private final DestinationResolver.Naming naming;

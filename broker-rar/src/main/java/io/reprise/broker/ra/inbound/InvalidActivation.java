@@ -3,6 +3,7 @@ package io.reprise.broker.ra.inbound;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.ActivationState;
 import io.reprise.broker.model.management.ActivationView;
 import io.reprise.broker.model.management.AlarmCode;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * activations instead. The last two use the default VPN, because the bean's own may be what is invalid.
  */
 final class InvalidActivation implements Activation {
-    private static final Logger LOG = System.getLogger(InvalidActivation.class.getName());
+    private static final Logger LOG = SafeLogger.of(InvalidActivation.class);
 
     private final String name;
     private final String problem;

@@ -5,6 +5,7 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.Idempotent;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
@@ -22,7 +23,7 @@ import org.apache.qpid.jms.JmsDestination;
  * as declared if the application passes another provider's object for it, or if the messaging subsystem lists its name. Thread-safe.
  */
 public final class DeclaredQueues {
-    private static final Logger LOG = System.getLogger(DeclaredQueues.class.getName());
+    private static final Logger LOG = SafeLogger.of(DeclaredQueues.class);
 
     private final MessageVpn vpn;
     private final EndpointAdministration endpoints;

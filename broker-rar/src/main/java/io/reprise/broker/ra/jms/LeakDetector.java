@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.jms;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.vpn.Broker;
 import java.lang.ref.Cleaner;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -9,7 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * so that its thread ends with the deployment. Thread-safe.
  */
 public final class LeakDetector {
-    private static final System.Logger LOG = System.getLogger(LeakDetector.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(LeakDetector.class);
 
     private final Cleaner cleaner = Cleaner.create();
 

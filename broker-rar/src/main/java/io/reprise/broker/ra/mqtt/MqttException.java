@@ -2,11 +2,12 @@ package io.reprise.broker.ra.mqtt;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 
 /** A refusal, with the reason code and text for the client. */
 final class MqttException extends RuntimeException {
     private static final long serialVersionUID = 1L;
-    private static final System.Logger LOG = System.getLogger(MqttException.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(MqttException.class);
 
     private final Reason reason;
 

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.mqtt;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.session.SessionChange;
 import io.reprise.broker.model.vpn.Caller;
@@ -11,7 +12,7 @@ import java.util.OptionalLong;
 
 /** Publishes the will of a session without a connection, and ends the session. Works only from its records, so also after a restart. */
 record OfflineSession(SessionStore store, SessionQueues queues) {
-    private static final System.Logger LOG = System.getLogger(OfflineSession.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(OfflineSession.class);
 
     /** Does what is due. Returns when the next thing will be, in milliseconds of the epoch, or nothing if the session is gone. */
     OptionalLong review(long nowMillis) {

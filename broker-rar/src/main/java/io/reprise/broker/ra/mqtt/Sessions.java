@@ -3,6 +3,7 @@ package io.reprise.broker.ra.mqtt;
 import static java.util.Objects.requireNonNull;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.ra.wire.WireContext;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The sessions that are in use, and the timers of those that are offline. Thread-safe. */
 final class Sessions {
-    private static final System.Logger LOG = System.getLogger(Sessions.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(Sessions.class);
     private static final long CLOSE_SECONDS = 10;
     private static final int REVIEWS_AT_ONCE = 8;
 

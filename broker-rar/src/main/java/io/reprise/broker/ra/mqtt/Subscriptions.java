@@ -10,6 +10,7 @@ import io.netty.handler.codec.mqtt.MqttUnsubscribeMessage;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveTap;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -24,7 +25,7 @@ import java.util.stream.Collectors;
 
 /** Carries out SUBSCRIBE and UNSUBSCRIBE, which are durable when acknowledged. Used only on its session's executor; blocks. */
 final class Subscriptions {
-    private static final System.Logger LOG = System.getLogger(Subscriptions.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(Subscriptions.class);
 
     /** QoS 2 would tie a message to one member of the group while that member is offline [MQTT-4.8.2-4]. */
     private static final int MAX_SHARED_QOS = 1;

@@ -1,12 +1,13 @@
 package io.reprise.broker.ra.outbound;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import jakarta.jms.JMSException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
 /** Closes what nobody waits for. */
 final class Quietly {
-    private static final Logger LOG = System.getLogger(Quietly.class.getName());
+    private static final Logger LOG = SafeLogger.of(Quietly.class);
 
     private Quietly() {}
 

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.wire;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -10,7 +11,7 @@ import java.util.function.Supplier;
 
 /** Runs one connection's blocking calls off its event loop, one at a time and in order. Event loop only. */
 final class BlockingCalls {
-    private static final System.Logger LOG = System.getLogger(BlockingCalls.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(BlockingCalls.class);
 
     private final Executor loop;
     private final Runnable sizeChanged;

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslHandler;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.vpn.Broker;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One port. While it cannot be opened, an alarm says why. Guarded by the {@link WireServer}. */
 final class Listener {
-    private static final System.Logger LOG = System.getLogger(Listener.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(Listener.class);
 
     private final WireContext context;
     private final ListenerView configured;

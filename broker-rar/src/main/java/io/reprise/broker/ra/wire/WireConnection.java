@@ -11,6 +11,7 @@ import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.NetUtil;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.wire.CloseReason;
 import io.reprise.broker.model.wire.ConnectionView;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** One client socket, as its protocol sees it. Methods are for its event loop unless they say otherwise. */
 public final class WireConnection {
     static final String INTERNAL_ERROR = "Internal error; see the server log";
-    private static final System.Logger LOG = System.getLogger(WireConnection.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(WireConnection.class);
     private static final int MAX_WAITING_CALLS = 512;
     private static final int WRITES_PER_FLUSH = 256;
 

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.wire;
 import io.netty.channel.Channel;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.wire.CloseReason;
 import io.reprise.broker.model.wire.ListenerView;
@@ -24,7 +25,7 @@ import java.util.function.Function;
 
 /** The listeners of one broker and their connections. Close it before the broker. Thread-safe. */
 public final class WireServer implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(WireServer.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(WireServer.class);
 
     private final WireContext context;
     private final Map<Protocol, Function<WireContext, WireProtocol>> factories;

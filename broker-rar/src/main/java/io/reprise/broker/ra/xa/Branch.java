@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.xa;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.WorkUnit;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -13,7 +14,7 @@ import java.util.function.BiConsumer;
  * Thread-safe; no lock is held while a participant or the engine is called.
  */
 public final class Branch {
-    private static final Logger LOG = System.getLogger(Branch.class.getName());
+    private static final Logger LOG = SafeLogger.of(Branch.class);
 
     private final BranchRegistry registry;
     private final BranchName id;

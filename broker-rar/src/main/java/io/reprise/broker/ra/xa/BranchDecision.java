@@ -2,6 +2,7 @@ package io.reprise.broker.ra.xa;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
@@ -23,7 +24,7 @@ import javax.transaction.xa.Xid;
  * {@code XAER_NOTA}: Narayana's recovery takes it for done, which with a durable prepare it is.
  */
 final class BranchDecision {
-    private static final Logger LOG = System.getLogger(BranchDecision.class.getName());
+    private static final Logger LOG = SafeLogger.of(BranchDecision.class);
     private static final Set<BranchState> FILLED = EnumSet.of(BranchState.ACTIVE, BranchState.ROLLBACK_ONLY);
     private static final Set<BranchState> UNDECIDED = EnumSet.of(
             BranchState.ACTIVE, BranchState.ROLLBACK_ONLY, BranchState.PREPARED, BranchState.PREPARE_UNKNOWN);

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.xa;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * resource manager it has reached: if not all VPNs can tell, none does. Thread-safe.
  */
 final class RecoveredBranches {
-    private static final Logger LOG = System.getLogger(RecoveredBranches.class.getName());
+    private static final Logger LOG = SafeLogger.of(RecoveredBranches.class);
 
     private final VpnAccess home;
     private final boolean ofAllVpns;

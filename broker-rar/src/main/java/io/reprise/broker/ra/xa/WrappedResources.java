@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.xa;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * deliveries. The wrapper's {@code getResource()} is called by name: the adapter links against no class of the server.
  */
 final class WrappedResources {
-    private static final Logger LOG = System.getLogger(WrappedResources.class.getName());
+    private static final Logger LOG = SafeLogger.of(WrappedResources.class);
     private static final int MAX_WRAPPERS = 5;
 
     /** How a class tells what it wraps; looked up once for each class, gone with it. */

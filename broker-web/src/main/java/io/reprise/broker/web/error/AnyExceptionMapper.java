@@ -1,6 +1,7 @@
 package io.reprise.broker.web.error;
 
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.web.broker.EngineResource;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Request;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers a fault of ours: the log gets the cause under a number, the caller the number alone. */
 public final class AnyExceptionMapper implements ExceptionMapper<Throwable> {
-    private static final System.Logger LOG = System.getLogger(AnyExceptionMapper.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(AnyExceptionMapper.class);
 
     @Context
     private @Nullable UriInfo uri;

@@ -1,6 +1,7 @@
 package io.reprise.broker.web.error;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.SafeLogger;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers what the broker refused, in the catalogue's words. */
 public final class BrokerExceptionMapper implements ExceptionMapper<BrokerException> {
-    private static final System.Logger LOG = System.getLogger(BrokerExceptionMapper.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(BrokerExceptionMapper.class);
 
     @Context
     private @Nullable UriInfo uri;

@@ -5,6 +5,7 @@ import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.live.LiveSubscription;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.work.SerialWork;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.ServletOutputStream;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * broker and to nobody else. Thread-safe; writing is a {@link SerialWork}.
  */
 final class EventStream implements LiveConnection, WriteListener {
-    private static final System.Logger LOG = System.getLogger(EventStream.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(EventStream.class);
 
     /** Others get their turn after so many events. */
     private static final int BURST = 64;

@@ -2,6 +2,7 @@ package io.reprise.broker.web.live;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.work.SerialWork;
 import jakarta.websocket.CloseReason;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * nobody else. Thread-safe; sending is a {@link SerialWork}.
  */
 final class SocketConnection implements LiveConnection {
-    private static final System.Logger LOG = System.getLogger(SocketConnection.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(SocketConnection.class);
 
     /** Others get their turn after so many frames. */
     private static final int BURST = 64;

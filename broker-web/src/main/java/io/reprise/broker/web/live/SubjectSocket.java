@@ -3,6 +3,7 @@ package io.reprise.broker.web.live;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.web.broker.BrokerSource;
 import jakarta.websocket.CloseReason;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One WebSocket at {@code /rest/ws} (spec 3.4), as the server sees it. */
 final class SubjectSocket extends Endpoint {
-    private static final System.Logger LOG = System.getLogger(SubjectSocket.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(SubjectSocket.class);
 
     /** A frame of a client; larger messages are published by {@code POST /rest/produce}. */
     private static final int MAX_FRAME_CHARACTERS = 1 << 20;

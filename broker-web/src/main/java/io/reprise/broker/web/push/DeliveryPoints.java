@@ -1,6 +1,7 @@
 package io.reprise.broker.web.push;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.work.SerialWork;
@@ -16,7 +17,7 @@ import java.util.stream.Collectors;
  * here has none. {@link #tick} and {@link #stop} may be called by any thread.
  */
 final class DeliveryPoints {
-    private static final System.Logger LOG = System.getLogger(DeliveryPoints.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(DeliveryPoints.class);
 
     private final Broker broker;
     private final PushServices services;

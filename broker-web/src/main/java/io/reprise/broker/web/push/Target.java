@@ -1,6 +1,7 @@
 package io.reprise.broker.web.push;
 
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.PushFigures;
 import io.reprise.broker.model.object.ObjectView;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * left alone for {@code retryDelay}, and then tried with one message. One thread at a time.
  */
 final class Target {
-    private static final System.Logger LOG = System.getLogger(Target.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(Target.class);
 
     private final String vpn;
     private final ObjectView view;

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.security;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * are not written.
  */
 public final class AuditLog implements ContainerResponseFilter {
-    private static final System.Logger LOG = System.getLogger("io.reprise.broker.audit");
+    private static final System.Logger LOG = SafeLogger.of("io.reprise.broker.audit");
     private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
 
     @Context

@@ -4,6 +4,7 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.CredentialCheck;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import java.util.Optional;
 import org.wildfly.security.auth.server.RealmUnavailableException;
 import org.wildfly.security.auth.server.SecurityDomain;
@@ -12,7 +13,7 @@ import org.wildfly.security.evidence.PasswordGuessEvidence;
 
 /** Asks a security domain. Who calls stays who he is. Any thread. */
 record DomainCheck(SecurityDomain domain) implements CredentialCheck {
-    private static final System.Logger LOG = System.getLogger(DomainCheck.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(DomainCheck.class);
 
     @Override
     public Optional<ClientIdentity> check(String username, String password) {

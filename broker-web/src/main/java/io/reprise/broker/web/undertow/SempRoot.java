@@ -1,5 +1,6 @@
 package io.reprise.broker.web.undertow;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.web.broker.ServerServices;
 import io.reprise.broker.web.settings.WebSettings;
 import io.undertow.server.HttpHandler;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * can still have the root context. The host's class is in a private module, hence the reflection. Named in {@code web.xml}.
  */
 public final class SempRoot implements ServletContextListener {
-    private static final System.Logger LOG = System.getLogger(SempRoot.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(SempRoot.class);
     private static final String DEFAULT_HOST = "org.wildfly.undertow.default-server.default-host";
 
     private @Nullable Object host;

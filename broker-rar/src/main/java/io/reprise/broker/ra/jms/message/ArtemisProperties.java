@@ -2,13 +2,14 @@ package io.reprise.broker.ra.jms.message;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The message properties that applications written for Artemis set. They are also stored as ordinary properties. */
 final class ArtemisProperties {
-    private static final Logger LOG = System.getLogger(ArtemisProperties.class.getName());
+    private static final Logger LOG = SafeLogger.of(ArtemisProperties.class);
     private static final String SCHEDULED_DELIVERY = "_AMQ_SCHED_DELIVERY";
     private static final String DUPLICATE_ID = "_AMQ_DUPL_ID";
     private static final AtomicBoolean WARNED = new AtomicBoolean();
