@@ -9,7 +9,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,19 +24,16 @@ record StreamQuery(String vpn, long origin, List<TopicFilter> filters, StreamSta
 
     static final long MAX_CONFLATION_MILLIS = 3_600_000;
 
-    private static final Set<String> PARAMETERS = Set.of("history", "conflate", "topic");
+    private static final Set<String> PARAMETERS = Set.of("history", "conflate");
 
     /** @throws io.reprise.broker.model.error.BrokerException if it is refused */
     static StreamQuery read(HttpServletRequest request, BrokerSource source) {
         RequestTarget.requireUtf8(request.getQueryString());
         SubjectQuery query = SubjectQuery.ofSeveral(parameters(request), PARAMETERS);
-        String topic = query.text("topic");
-        List<String> subjects = topic != null && query.text("subject") == null ? List.of() : query.subjects();
-        List<TopicFilter> filters = new ArrayList<>();
-        subjects.forEach(text -> query.checked(() -> SubjectText.filter(text)).ifPresent(filters::add));
-        if (topic != null) {
-            query.checked(() -> TopicFilter.ofDirectSubscriber(topic)).ifPresent(filters::add);
-        }
+        List<String> subjects = query.subjects();
+        List<TopicFilter> filters = subjects.stream()
+                .flatMap(text -> query.checked(() -> SubjectText.filter(text)).stream())
+                .toList();
         if (subjects.size() > MAX_SUBJECTS) {
             query.problems().refuse("parameter subject", subjects.size() + " times", "1–" + MAX_SUBJECTS + " times");
         }

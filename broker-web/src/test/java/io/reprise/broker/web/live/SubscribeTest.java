@@ -41,12 +41,6 @@ class SubscribeTest {
     private final Subjects subjects = new Subjects(server.engine());
 
     @Test
-    void rejectsAnInvalidTopicFilter() {
-        assertThat(server.as("client").get("rest/subscribe?topic=").json().getString("code"))
-                .isEqualTo("invalid-topic");
-    }
-
-    @Test
     void beginsWithTheSnapshotAndGoesOnLive() throws Exception {
         String members = subjects.publishSnapshotBehindHead();
 

@@ -39,9 +39,8 @@ final class StreamOperations {
     private static Operation subscribe() {
         List<Parameter> parameters = new ArrayList<>();
         parameters.add(Parameters.subject()
-                .required(false)
                 .description("A subject or filter (* matches one level, a final > all further levels). "
-                        + "Repeatable up to 100 times. Required unless topic is given."));
+                        + "Repeatable up to 100 times."));
         parameters.addAll(Parameters.ofSubjects());
         parameters.add(Parameters.query(
                 "history",
@@ -53,8 +52,6 @@ final class StreamOperations {
                 "Conflation interval in milliseconds. Only each subject's newest message per interval is sent."));
         parameters.add(Parameters.header(
                 "Last-Event-ID", Parameters.text(), "The position to recover from. Missed messages are sent first."));
-        parameters.add(Parameters.query(
-                "topic", Parameters.text(), "A topic filter that need not start with /, such as orders/>."));
         Operation operation = operation(
                 "subscribe",
                 "Streams subjects as server-sent events.",
