@@ -58,6 +58,19 @@
       <artifactId>undertow-servlet</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- The console's libraries. package.json names the same versions for type checking. -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>preact</artifactId>
+      <version>10.28.0</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>uplot</artifactId>
+      <version>1.6.30</version>
+      <scope>runtime</scope>
+    </dependency>
     <!-- Pushes messages to URLs, without holding a thread, to an address that was checked before (docs/adr) -->
     <dependency>
       <groupId>org.apache.httpcomponents.client5</groupId>

@@ -50,7 +50,44 @@
     <location>/error-page</location>
   </error-page>
 
-  <!-- Nothing is open without a password but liveness (spec 5.4). -->
+  <servlet>
+    <servlet-name>console</servlet-name>
+    <servlet-class>io.reprise.broker.web.console.ConsoleServlet</servlet-class>
+  </servlet>
+  <servlet-mapping>
+    <servlet-name>console</servlet-name>
+    <url-pattern>/console/*</url-pattern>
+  </servlet-mapping>
+  <servlet>
+    <servlet-name>console-session</servlet-name>
+    <servlet-class>io.reprise.broker.web.console.SessionServlet</servlet-class>
+  </servlet>
+  <servlet-mapping>
+    <servlet-name>console-session</servlet-name>
+    <url-pattern>/console/session</url-pattern>
+  </servlet-mapping>
+  <filter>
+    <filter-name>console-session</filter-name>
+    <filter-class>io.reprise.broker.web.console.SessionFilter</filter-class>
+    <async-supported>true</async-supported>
+  </filter>
+  <filter-mapping>
+    <filter-name>console-session</filter-name>
+    <url-pattern>/*</url-pattern>
+    <dispatcher>REQUEST</dispatcher>
+    <dispatcher>ERROR</dispatcher>
+  </filter-mapping>
+  <!-- undertow-handlers.conf adds SameSite, and Secure over HTTPS. -->
+  <session-config>
+    <session-timeout>30</session-timeout>
+    <cookie-config>
+      <name>REPRISE_SESSION</name>
+      <http-only>true</http-only>
+    </cookie-config>
+    <tracking-mode>COOKIE</tracking-mode>
+  </session-config>
+
+  <!-- Nothing is open without a password but liveness (spec 5.4) and the console's files and sign-in. -->
   <security-constraint>
     <display-name>everything</display-name>
     <web-resource-collection>
@@ -66,6 +103,10 @@
     <web-resource-collection>
       <web-resource-name>liveness</web-resource-name>
       <url-pattern>/health/live</url-pattern>
+    </web-resource-collection>
+    <web-resource-collection>
+      <web-resource-name>console</web-resource-name>
+      <url-pattern>/console/*</url-pattern>
     </web-resource-collection>
   </security-constraint>
 

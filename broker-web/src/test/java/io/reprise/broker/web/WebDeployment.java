@@ -5,6 +5,8 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.web.application.RepriseApplication;
 import io.reprise.broker.web.broker.EngineResource;
+import io.reprise.broker.web.console.SessionFilter;
+import io.reprise.broker.web.console.SessionServlet;
 import io.reprise.broker.web.error.ErrorPageServlet;
 import io.reprise.broker.web.live.LiveStreams;
 import io.reprise.broker.web.receive.Receiving;
@@ -29,6 +31,7 @@ import io.undertow.servlet.api.SecurityInfo.EmptyRoleSemantic;
 import io.undertow.servlet.api.WebResourceCollection;
 import io.undertow.servlet.util.ImmediateInstanceFactory;
 import io.undertow.websockets.jsr.WebSocketDeploymentInfo;
+import jakarta.servlet.DispatcherType;
 import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
 import jakarta.servlet.ServletException;
@@ -206,6 +209,18 @@ final class WebDeployment implements AutoCloseable {
                 .addServlet(
                         Servlets.servlet("error-page", ErrorPageServlet.class).addMapping("/error-page"))
                 .addOuterHandlerChainWrapper(WebDeployment::handlersOfTheServer)
+                .addServlet(Servlets.servlet(
+                                "console-session",
+                                SessionServlet.class,
+                                new ImmediateInstanceFactory<>(new SessionServlet(this::now)))
+                        .addMapping("/console/session"))
+                .addFilter(Servlets.filter(
+                                "console-session",
+                                SessionFilter.class,
+                                new ImmediateInstanceFactory<>(new SessionFilter(this::now)))
+                        .setAsyncSupported(true))
+                .addFilterUrlMapping("console-session", "/*", DispatcherType.REQUEST)
+                .addSecurityConstraint(constraint("/console/*", EmptyRoleSemantic.PERMIT))
                 .addListener(liveStreams(streams))
                 .addListener(receiving(streams))
                 .addServletContextAttribute(

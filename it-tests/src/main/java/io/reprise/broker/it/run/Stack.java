@@ -55,6 +55,7 @@ final class Stack {
         String root = running.httpUri() + "/reprise";
         out.println();
         out.println("Reprise is running. User " + ADMIN.name() + ", password " + ADMIN.password());
+        out.println("  console     " + root + "/console/");
         out.println("  health      " + root + "/health");
         out.println("  metrics     " + root + "/metrics");
         out.println("  queues      " + root + "/SEMP/v2/monitor/msgVpns/default/queues");

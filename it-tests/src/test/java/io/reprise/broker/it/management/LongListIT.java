@@ -33,6 +33,10 @@ class LongListIT extends ManagementSuite {
     private static final int CHANGED = 1_000;
     private static final int UNTOUCHED = 100;
     private static final int LOOKS = 200;
+    /** What the console asks for when its list of queues opens. */
+    private static final String CONSOLE_QUERY =
+            "?count=25&sort=name&select=queueName,spooledMsgCount,spooledBytes,oldestSpooledTime,"
+                    + "rxMsgRate,txMsgRate,bindCount,redeliveredMsgs,heldMsgCount,delayedMsgCount,ingressEnabled,egressEnabled,replayState";
 
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
 
@@ -88,8 +92,8 @@ class LongListIT extends ManagementSuite {
     @Tag("bench")
     void showTheirFirstPageAsQuicklyAsAShortOne() {
         int queues = Campaign.queues();
-        String ofTen = "SEMP/v2/monitor/msgVpns/short/queues";
-        String ofAll = "SEMP/v2/monitor/msgVpns/long/queues";
+        String ofTen = "SEMP/v2/monitor/msgVpns/short/queues" + CONSOLE_QUERY;
+        String ofAll = "SEMP/v2/monitor/msgVpns/long/queues" + CONSOLE_QUERY;
         inParallel(9, i -> "q" + i, queue -> ok(as("admin").json("PUT", SHORT + "/queues/" + queue, "{}")));
         inParallel(queues - 1, "q%05d"::formatted, LongListIT::create);
 
@@ -105,10 +109,16 @@ class LongListIT extends ManagementSuite {
                 queues,
                 "none",
                 "median of " + LOOKS + ": " + median(nanosOfTen) / 1_000 + " µs with 10 queues, "
-                        + median(nanosOfAll) / 1_000 + " µs with all");
+                        + median(nanosOfAll) / 1_000 + " µs with all, "
+                        + medianMillis(ofAll.replace("sort=name", "sort=depth")) + " ms by depth, "
+                        + medianMillis(ofAll + "&search=q099") + " ms with a search");
         assertThat(as("monitor").get(ofTen).meta().getInt("count")).isEqualTo(10);
         assertThat(as("monitor").get(ofAll).meta().getInt("count")).isEqualTo(queues);
         assertThat(median(nanosOfAll)).isLessThan(2 * median(nanosOfTen));
+    }
+
+    private static long medianMillis(String list) {
+        return median(IntStream.range(0, LOOKS).mapToLong(i -> nanos(list)).toArray()) / 1_000_000;
     }
 
     private static long nanos(String list) {

@@ -17,6 +17,7 @@ public final class SuiteUsers {
             ApplicationUser.withGeneratedPassword("monitor", "reprise-monitor"),
             ApplicationUser.withGeneratedPassword("client", "reprise-client"),
             ApplicationUser.withGeneratedPassword("browse", "reprise-browse"),
+            ApplicationUser.withGeneratedPassword("support", "reprise-operator", "reprise-browse"),
             ApplicationUser.withGeneratedPassword("guest", "guests"),
             new ApplicationUser(GuardedBean.USER, GuardedBean.PASSWORD, List.of("reprise-client")));
 

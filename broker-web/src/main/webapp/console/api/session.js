@@ -1,0 +1,52 @@
+import { Store } from "../state/store.js";
+import { authentication, requestJson } from "./http.js";
+
+const PATH = "console/session";
+
+/** The roles besides reprise-admin that have each permission. The server enforces the same table. */
+const ROLES = {
+  monitor: ["reprise-operator", "reprise-monitor"],
+  operate: ["reprise-operator"],
+  browse: ["reprise-browse"],
+  message: ["reprise-client"],
+  configure: [],
+};
+
+/** @typedef {keyof typeof ROLES} Permission */
+
+export const session = new Store(/** @type {{username?: string, roles?: string[], expired?: boolean}} */ ({}));
+
+/** Tabs share the cookie, so each must learn of a sign-in or sign-out in another. */
+const otherTabs = new BroadcastChannel("reprise.session");
+otherTabs.onmessage = () => location.reload();
+
+authentication.onExpired = () => {
+  if (session.value.username) adopt({ expired: true });
+};
+
+/** @param {Row} state */
+function adopt(state) {
+  authentication.csrfToken = state.csrfToken ?? "none";
+  session.set(state);
+  return state;
+}
+
+/** @param {Permission} permission */
+export function can(permission) {
+  return ["reprise-admin", ...ROLES[permission]].some((role) => session.value.roles?.includes(role));
+}
+
+export async function restoreSession() {
+  return adopt(await requestJson("GET", PATH));
+}
+
+/** @param {Row} credentials */
+export async function signIn(credentials) {
+  adopt(await requestJson("POST", PATH, { body: JSON.stringify(credentials) }));
+  otherTabs.postMessage("signed in");
+}
+
+export async function signOut() {
+  adopt(await requestJson("DELETE", PATH));
+  otherTabs.postMessage("signed out");
+}

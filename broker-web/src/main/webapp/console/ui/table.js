@@ -1,0 +1,104 @@
+import { h } from "preact";
+import { useState } from "preact/hooks";
+import { list } from "../api/semp.js";
+import { usePolling } from "../state/polling.js";
+import { route, setQuery } from "../state/route.js";
+import { button } from "./controls.js";
+import { age, NONE, number, time } from "./format.js";
+import { hint, toolbar } from "./layout.js";
+import { placeholder, whenLoaded } from "./states.js";
+
+const PAGE_SIZE = 25;
+
+/** @type {(title: string, field: string) => Column} */
+export const textColumn = (title, field) => ({ title, cell: (row) => row[field] || NONE });
+
+/** @type {(title: string, field: string, format?: (value: number) => string) => Column} */
+export const numberColumn = (title, field, format = number) => ({
+  title,
+  class: "number",
+  cell: (row) => (field in row ? format(row[field]) : NONE),
+});
+
+/** @type {(title: string, field: string) => Column} */
+export const timeColumn = (title, field) => ({
+  title,
+  class: "number",
+  cell: (row) => (row[field] ? h("span", { title: time(row[field]) }, `${age(row[field])} ago`) : NONE),
+});
+
+/** @type {(buttons: (row: Row) => Children) => Column} */
+export const buttonColumn = (buttons) => ({
+  title: h("span", { class: "visually-hidden" }, "Actions"),
+  class: "buttons",
+  cell: (row) => toolbar(buttons(row)),
+});
+
+/** @typedef {{columns: (Column | false)[], rowKey?: string, sort?: string}} Layout `sort` makes the headers buttons */
+
+/** @param {Layout & {rows: Row[]}} props */
+export function Table({ columns, rows, rowKey, sort }) {
+  const shown = columns.filter((column) => column !== false);
+  /** @param {Row} row */
+  const cells = (row) => shown.map((column) => h("td", { class: column.class }, column.cell(row)));
+  const head = h(
+    "tr",
+    null,
+    shown.map((column) => header(column, sort)),
+  );
+  const body = rows.map((row) => h("tr", { key: rowKey && row[rowKey] }, cells(row)));
+  return h("div", { class: "table", tabIndex: 0 }, h("table", null, h("thead", null, head), h("tbody", null, body)));
+}
+
+/**
+ * @param {Column} column
+ * @param {string} [sort]
+ */
+function header(column, sort) {
+  if (!sort || !column.sort) return h("th", { class: column.class }, column.title);
+  const direction = column.class === "number" ? "descending" : "ascending";
+  return h(
+    "th",
+    { class: column.class, "aria-sort": column.sort === sort ? direction : "none" },
+    button(column.title, () => setQuery({ sort: column.sort })),
+  );
+}
+
+/**
+ * Polls one page of a list. A different path or query starts at the first page.
+ * @param {string} path
+ * @param {Query} [query]
+ * @param {string} [api]
+ */
+export function usePagedList(path, query, api) {
+  const identity = JSON.stringify([path, query]);
+  const [paging, setPaging] = useState({ identity, cursors: /** @type {string[]} */ ([]) });
+  const cursors = paging.identity === identity ? paging.cursors : [];
+  const cursor = cursors.at(-1);
+  const loaded = usePolling(() => list(path, { ...query, count: PAGE_SIZE, cursor }, api), [identity, cursor]);
+  /** @param {string[]} next */
+  const setCursors = (next) => setPaging({ identity, cursors: next });
+  return { ...loaded, cursors, setCursors };
+}
+
+/** @param {Layout & {page: ReturnType<typeof usePagedList>, empty: Children}} props */
+export function PagedTable({ page, empty, ...layout }) {
+  const { cursors, setCursors, data } = page;
+  const { search } = route.value.query;
+  const next = data?.nextCursor;
+  const table = whenLoaded(page, ({ rows }) => {
+    if (rows.length > 0) return h(Table, { ...layout, rows });
+    if (cursors.length > 0) return placeholder("tray", "Nothing is left on this page");
+    return search ? placeholder("tray", "No matches", `Nothing contains “${search}”.`) : empty;
+  });
+  const pager = h(
+    "div",
+    { class: "heading" },
+    hint(`Page ${cursors.length + 1}${data?.count ? ` · ${number(data.count)} in total` : ""}`),
+    toolbar(
+      button("Previous", () => setCursors(cursors.slice(0, -1)), { "aria-disabled": cursors.length === 0 }),
+      button("Next", () => next && setCursors([...cursors, next]), { "aria-disabled": !next }),
+    ),
+  );
+  return [table, (next || cursors.length > 0) && pager];
+}

@@ -1,0 +1,69 @@
+import { h } from "preact";
+import { DEFAULT_DEAD_MESSAGE_QUEUE, SUBSCRIPTIONS } from "../../api/kinds.js";
+import { inVpn, read } from "../../api/semp.js";
+import { usePolling } from "../../state/polling.js";
+import { link, route } from "../../state/route.js";
+import { age, bytes, number } from "../../ui/format.js";
+import { badge, notice, Page, stats, Tabs } from "../../ui/layout.js";
+import { placeholder, whenLoaded } from "../../ui/states.js";
+import { DeadLetters } from "../messages/dead-letters.js";
+import { Messages } from "../messages/list.js";
+import { Collection } from "../objects/collection.js";
+import { deleteButton, editButton, Settings } from "../objects/editor.js";
+import { EndpointReplay } from "../replay/log.js";
+import { Consumers } from "./consumers.js";
+import { diagnose } from "./status.js";
+
+/** @param {{kind: Kind, name: string}} props */
+export function Endpoint({ kind, name }) {
+  const path = inVpn(kind.collection, name);
+  const loaded = usePolling(() => read(path), path);
+  const target = { kind, path: inVpn(kind.collection) };
+  const status = loaded.data && diagnose(loaded.data);
+  const actions = loaded.data &&
+    status &&
+    !loaded.error && [
+      badge(status.tone, status.label),
+      editButton(target, loaded.data),
+      name !== DEFAULT_DEAD_MESSAGE_QUEUE &&
+        deleteButton(target, loaded.data, () => location.assign(link([kind.collection]))),
+    ];
+  return h(
+    Page,
+    { title: name, parent: kind.title, actions },
+    whenLoaded(loaded, (endpoint) => [
+      status?.advice && notice("warning", status.advice),
+      stats({
+        Messages: number(endpoint.spooledMsgCount),
+        Oldest: age(endpoint.oldestSpooledTime),
+        Size: bytes(endpoint.spooledBytes),
+        "In flight": number(endpoint.inFlightMsgCount),
+        Acknowledged: number(endpoint.acknowledgedMsgs),
+        Redelivered: number(endpoint.redeliveredMsgs),
+      }),
+      h(Tabs, { base: [kind.collection, name], current: route.value.tab, tabs: tabs(kind, endpoint) }),
+    ]),
+  );
+}
+
+/**
+ * @param {Kind} kind
+ * @param {Row} endpoint
+ */
+function tabs(kind, endpoint) {
+  const name = endpoint[kind.key];
+  const path = inVpn(kind.collection, name);
+  function deadLetters() {
+    if (name === DEFAULT_DEAD_MESSAGE_QUEUE) return h(DeadLetters, { queue: name });
+    if (endpoint.deadMsgQueue) return h(DeadLetters, { queue: endpoint.deadMsgQueue, origin: name });
+    return placeholder("tray", "No dead message queue", "Messages that cannot be delivered are deleted.");
+  }
+  return {
+    messages: { title: "Messages", view: () => h(Messages, { path, name, endpoint }) },
+    dead: { title: "Dead letters", view: deadLetters },
+    consumers: { title: "Consumers", view: () => h(Consumers, { kind, name }) },
+    subscriptions: { title: "Subscriptions", view: () => h(Collection, { kind: SUBSCRIPTIONS, parent: path }) },
+    replay: { title: "Replay", view: () => h(EndpointReplay, { kind, endpoint }) },
+    settings: { title: "Settings", view: () => h(Settings, { kind, object: endpoint }) },
+  };
+}

@@ -1,0 +1,51 @@
+import { h } from "preact";
+import { inVpn } from "../../api/semp.js";
+import { link, route } from "../../state/route.js";
+import { Search } from "../../ui/controls.js";
+import { age, bytes, plural } from "../../ui/format.js";
+import { badge, Card, Page } from "../../ui/layout.js";
+import { placeholder } from "../../ui/states.js";
+import { numberColumn, PagedTable, usePagedList } from "../../ui/table.js";
+import { createButton } from "../objects/editor.js";
+import { diagnose } from "./status.js";
+
+/** What the columns and the status need. */
+const FIELDS =
+  "spooledMsgCount,spooledBytes,oldestSpooledTime,rxMsgRate,txMsgRate,bindCount,redeliveredMsgs," +
+  "heldMsgCount,delayedMsgCount,ingressEnabled,egressEnabled,replayState";
+
+/** @type {(kind: Kind) => Column[]} */
+export const endpointColumns = ({ collection, key }) => [
+  { title: "Name", sort: "name", cell: (row) => h("a", { href: link([collection, row[key]]) }, row[key]) },
+  { title: "Status", cell: (row) => badge(diagnose(row).tone, diagnose(row).label) },
+  { ...numberColumn("Messages", "spooledMsgCount"), sort: "depth" },
+  { ...numberColumn("Oldest", "oldestSpooledTime", age), sort: "age" },
+  numberColumn("Size", "spooledBytes", bytes),
+  numberColumn("In/s", "rxMsgRate"),
+  numberColumn("Out/s", "txMsgRate"),
+  numberColumn("Consumers", "bindCount"),
+  numberColumn("Redelivered", "redeliveredMsgs"),
+];
+
+/** @param {{kind: Kind}} props */
+export function Endpoints({ kind }) {
+  const { search, sort = "name" } = route.value.query;
+  const path = inVpn(kind.collection);
+  const page = usePagedList(path, { search, sort, select: `${kind.key},${FIELDS}` });
+  const title = page.data?.count ? plural(page.data.count, kind.noun) : kind.title;
+  return h(
+    Page,
+    { title: kind.title, about: kind.about, actions: createButton({ kind, path }) },
+    h(
+      Card,
+      { title, actions: h(Search, { label: "Search by name" }) },
+      h(PagedTable, {
+        page,
+        sort,
+        columns: endpointColumns(kind),
+        rowKey: kind.key,
+        empty: placeholder("tray", `No ${kind.noun}s`),
+      }),
+    ),
+  );
+}

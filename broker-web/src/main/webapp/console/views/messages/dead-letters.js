@@ -1,0 +1,166 @@
+import { h } from "preact";
+import { useState } from "preact/hooks";
+import { DEFAULT_DEAD_MESSAGE_QUEUE, QUEUES, TOPIC_ENDPOINTS } from "../../api/kinds.js";
+import { act, child, inVpn, list, literal } from "../../api/semp.js";
+import { can } from "../../api/session.js";
+import { usePolling } from "../../state/polling.js";
+import { route, setQuery } from "../../state/route.js";
+import { button, Field, valueOf } from "../../ui/controls.js";
+import { NONE, number, plural, words } from "../../ui/format.js";
+import { badge, Card, hint, Page } from "../../ui/layout.js";
+import { confirmChange, perform } from "../../ui/overlays.js";
+import { placeholder } from "../../ui/states.js";
+import { buttonColumn, numberColumn, PagedTable, timeColumn, usePagedList } from "../../ui/table.js";
+import { deathReason, EXCEPTION_COLUMN, ID_COLUMN, openMessage } from "./detail.js";
+
+/** Any queue is a dead message queue if an endpoint names it as such. */
+async function loadDeadMessageQueues() {
+  const query = { select: "deadMsgQueue", where: `deadMsgQueue!=${DEFAULT_DEAD_MESSAGE_QUEUE},deadMsgQueue!=` };
+  const names = [];
+  for (const path of [inVpn(QUEUES.collection), inVpn(TOPIC_ENDPOINTS.collection)]) {
+    let cursor;
+    do {
+      const page = await list(path, { ...query, cursor }, "config");
+      names.push(...page.rows.map((row) => row.deadMsgQueue));
+      cursor = page.nextCursor;
+    } while (cursor);
+  }
+  return names;
+}
+
+export function DeadLettersPage() {
+  const { queue = DEFAULT_DEAD_MESSAGE_QUEUE } = route.value.query;
+  const others = usePolling(loadDeadMessageQueues, inVpn(), { once: true }).data ?? [];
+  const options = Object.fromEntries([DEFAULT_DEAD_MESSAGE_QUEUE, ...others, queue].map((name) => [name, name]));
+  /** @param {Event} event */
+  const onChange = (event) => setQuery({ queue: valueOf(event) });
+  return h(
+    Page,
+    {
+      title: "Dead letters",
+      about: "Messages that could not be delivered. Retrying returns them to the endpoint they came from.",
+      actions:
+        Object.keys(options).length > 1 && h(Field, { label: "Dead message queue", options, value: queue, onChange }),
+    },
+    h(DeadLetters, { key: queue, queue }),
+  );
+}
+
+/** @param {{queue: string, origin?: string}} props `origin` limits the list and its actions to one endpoint */
+export function DeadLetters({ queue, origin }) {
+  const path = inVpn("queues", queue);
+  const page = usePagedList(`${path}/msgs`, { where: origin && `deathEndpointName==${literal(origin)}` });
+  const [ticked, setTicked] = useState(/** @type {number[]} */ ([]));
+  const ids = page.data?.rows.map((row) => row.msgId) ?? [];
+  const selected = ids.filter((id) => ticked.includes(id));
+  const total = page.data?.count ?? 0;
+  const actions =
+    selected.length > 0
+      ? actionsOnSome(path, selected, ` ${selected.length} selected`)
+      : actionsOnAll(path, total, origin);
+  return h(
+    Card,
+    {
+      title: total > 0 ? plural(total, "dead letter") : "Dead letters",
+      actions: can("operate") && total > 0 && actions,
+    },
+    h(PagedTable, {
+      page,
+      rowKey: "msgId",
+      columns: [
+        can("operate") && selectionColumn(ids, selected, setTicked),
+        ID_COLUMN,
+        { title: "Origin and topic", cell: (row) => [row.deathEndpointName || NONE, hint(row.topic)] },
+        {
+          title: "Reason",
+          cell: (row) => (row.deathReason ? badge("bad", deathReason(row)) : badge("neutral", "Published here")),
+        },
+        can("browse") && EXCEPTION_COLUMN,
+        numberColumn("Attempts", "deathCount"),
+        timeColumn("Failed", "deathTime"),
+        can("operate") && buttonColumn((row) => actionsOnSome(path, [row.msgId], "")),
+      ],
+      empty: placeholder(
+        "check",
+        "No dead letters",
+        "Messages appear here when they expire, are rejected or reach their delivery limit.",
+      ),
+    }),
+    total > 0 && !can("browse") && hint("Exceptions are shown to users with the role reprise-browse."),
+    openMessage(path),
+  );
+}
+
+/** @type {(ids: number[], selected: number[], select: (ids: number[]) => void) => Column} */
+const selectionColumn = (ids, selected, select) => {
+  /** @type {(label: string, own: number[]) => Children} */
+  const checkbox = (label, own) => {
+    const checked = own.every((id) => selected.includes(id));
+    const onChange = () => select(checked ? selected.filter((id) => !own.includes(id)) : [...selected, ...own]);
+    return h("input", { type: "checkbox", "aria-label": label, checked, onChange });
+  };
+  return {
+    class: "select",
+    title: checkbox("Select this page", ids),
+    cell: ({ msgId }) => checkbox(`Select message ${msgId}`, [msgId]),
+  };
+};
+
+/** @type {(label: string, title: string, run: () => Promise<string>) => Children} */
+const deletion = (label, title, run) =>
+  button(
+    label,
+    () => confirmChange({ title, body: "Deleted messages cannot be retried.", submit: "Delete", danger: true, run }),
+    { class: "danger" },
+  );
+
+/**
+ * @param {string} path
+ * @param {number[]} ids
+ * @param {string} suffix of the buttons' labels
+ */
+function actionsOnSome(path, ids, suffix) {
+  /** @type {(action: string, done: string) => Promise<string>} */
+  const each = async (action, done) => {
+    /** @type {Error[]} */
+    const failures = [];
+    // One at a time, so that retried messages keep their order.
+    for (const id of ids) await act(child(path, "msgs", id), action).catch((failure) => failures.push(failure));
+    const summary = `${done} ${plural(ids.length - failures.length, "message")}.`;
+    if (failures.length > 0) throw new Error(`${summary} ${failures.length} failed: ${failures[0].message}`);
+    return summary;
+  };
+  return [
+    button(`Retry${suffix}`, () => perform(() => each("retry", "Retried"))),
+    deletion(`Delete${suffix}`, `Delete ${plural(ids.length, "dead letter")}?`, () => each("delete", "Deleted")),
+  ];
+}
+
+/**
+ * @param {string} path
+ * @param {number} total
+ * @param {string} [origin]
+ */
+function actionsOnAll(path, total, origin) {
+  const selection = origin ? { selector: `JMS_Reprise_DeathQueue = '${origin}'` } : {};
+  const subject = plural(total, "dead letter") + (origin ? ` from ${origin}` : "");
+  async function retry() {
+    const { retriedMsgCount, stayed } = await act(path, "retryMsgs", selection);
+    const summary = `Retried ${plural(retriedMsgCount, "message")}.`;
+    const obstacles = Object.entries(stayed).map(
+      ([reason, count]) => `${number(count)} (${words(reason).toLowerCase()})`,
+    );
+    if (obstacles.length > 0) throw new Error(`${summary} Not retried: ${obstacles.join(", ")}.`);
+    return summary;
+  }
+  const remove = async () =>
+    `Deleted ${plural((await act(path, "deleteMsgs", selection)).deletedMsgCount, "message")}.`;
+  const body =
+    "Each message returns to its endpoint with a new delivery count. Fix the cause first, or it will fail again.";
+  return [
+    button("Retry all", () => confirmChange({ title: `Retry ${subject}?`, body, submit: "Retry", run: retry }), {
+      class: "primary",
+    }),
+    deletion("Delete all", `Delete ${subject}?`, remove),
+  ];
+}

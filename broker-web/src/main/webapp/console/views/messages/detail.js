@@ -1,0 +1,94 @@
+import { h } from "preact";
+import { child, read } from "../../api/semp.js";
+import { usePolling } from "../../state/polling.js";
+import { route, setQuery } from "../../state/route.js";
+import { button } from "../../ui/controls.js";
+import { bytes, plural, time } from "../../ui/format.js";
+import { code, facts, hint, notice, toolbar } from "../../ui/layout.js";
+import { Dialog } from "../../ui/overlays.js";
+import { whenLoaded } from "../../ui/states.js";
+import { Payload } from "./payload.js";
+
+/** @type {Record<string, string>} */
+const REASONS = {
+  redelivery: "Delivery limit",
+  ttl: "Expired",
+  overflow: "Queue full",
+  admin: "Moved by an operator",
+  rejected: "Rejected",
+};
+
+/** @param {Row} message */
+export const deathReason = (message) => REASONS[message.deathReason] ?? message.deathReason;
+
+/** @type {Column} */
+export const ID_COLUMN = {
+  title: "ID",
+  class: "nowrap",
+  cell: ({ msgId }) =>
+    button(msgId, () => setQuery({ message: msgId }), { class: "link", "aria-label": `Open message ${msgId}` }),
+};
+
+/** @type {Column} */
+export const EXCEPTION_COLUMN = {
+  title: "Last exception",
+  cell: (row) =>
+    row.lastExceptionClass &&
+    h(
+      "div",
+      { class: "exception" },
+      h("strong", null, row.lastExceptionClass.split(".").at(-1)),
+      hint(row.lastExceptionMessage),
+    ),
+};
+
+/**
+ * Shows the message that the view's `message` parameter names, if any.
+ * @param {string} parent the path of an endpoint or replay log
+ * @param {(message: Row) => Children} [actions]
+ */
+export function openMessage(parent, actions) {
+  const id = route.value.query.message;
+  return id && h(MessageDialog, { id, path: child(parent, "msgs", id), actions });
+}
+
+/** @param {{id: string, path: string, actions?: (message: Row) => Children}} props */
+function MessageDialog({ id, path, actions }) {
+  const loaded = usePolling(() => read(path), path, { once: true });
+  return h(
+    Dialog,
+    { title: `Message ${id}`, wide: true, onClose: () => setQuery({ message: undefined }) },
+    whenLoaded(loaded, (message) => [
+      message.lastExceptionClass &&
+        notice("bad", [h("strong", null, message.lastExceptionClass), h("p", null, message.lastExceptionMessage)]),
+      messageFacts(message),
+      toolbar(actions?.(message)),
+      h("h3", null, "Payload"),
+      h(Payload, { path }),
+    ]),
+  );
+}
+
+/** @param {Row} message */
+export function messageFacts(message) {
+  const properties = Object.entries(message.properties ?? {}).map(([name, value]) =>
+    h("div", null, code(`${name} = ${value}`)),
+  );
+  return facts({
+    Topic: message.topic,
+    Received: time(message.spooledTime),
+    "Dead-lettered": message.deathReason && `${time(message.deathTime)} from ${message.deathEndpointName}`,
+    Reason: message.deathReason && `${deathReason(message)}, after ${plural(message.deathCount, "attempt")}`,
+    "Held because": message.heldReason,
+    "Delayed until": message.delayedUntil > 0 && time(message.delayedUntil),
+    Expires: message.expiryTime > 0 && time(message.expiryTime),
+    Priority: message.priority,
+    Body: message.bodyKind && `${message.contentType || message.bodyKind}, ${bytes(message.payloadSize)}`,
+    "Message ID": message.messageId,
+    "Replication ID": message.replicationGroupMsgId,
+    "Correlation ID": message.correlationId,
+    Type: message.type,
+    "Reply to": message.replyTo,
+    Properties: properties.length > 0 && properties,
+  });
+}

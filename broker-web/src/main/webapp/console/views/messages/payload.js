@@ -1,0 +1,70 @@
+import { h } from "preact";
+import { request } from "../../api/http.js";
+import { can } from "../../api/session.js";
+import { usePolling } from "../../state/polling.js";
+import { Form, saveFile } from "../../ui/controls.js";
+import { bytes, hexDump, indentJson } from "../../ui/format.js";
+import { hint, notice } from "../../ui/layout.js";
+import { whenLoaded } from "../../ui/states.js";
+
+const PREVIEW_BYTES = 64_000;
+const HEX_BYTES = 1024;
+
+/** @type {Column} */
+export const PREVIEW_COLUMN = {
+  title: "Payload",
+  cell: (row) => (row.bodyKind === "text" ? h("code", { class: "one-line" }, row.payloadPreview) : hint(row.bodyKind)),
+};
+
+/** @param {string} path */
+async function loadPreview(path) {
+  const response = await request("GET", path, { query: { maxBytes: PREVIEW_BYTES + 1 } });
+  const data = new Uint8Array(await response.arrayBuffer());
+  const text = decodeText(data.subarray(0, PREVIEW_BYTES), data.length > PREVIEW_BYTES);
+  const limit = text === undefined ? HEX_BYTES : PREVIEW_BYTES;
+  return {
+    content: text === undefined ? hexDump(data.subarray(0, limit)) : indentJson(text),
+    extension: text === undefined ? "bin" : "txt",
+    remark: data.length > limit && `Only the first ${bytes(limit)} are shown.`,
+  };
+}
+
+/**
+ * Returns undefined for binary data.
+ * @param {Uint8Array} data
+ * @param {boolean} truncated whether the last character may be incomplete
+ */
+function decodeText(data, truncated) {
+  try {
+    const text = new TextDecoder("utf-8", { fatal: true }).decode(data, { stream: truncated });
+    return /(?![\t\r\n])\p{Cc}/u.test(text) ? undefined : text;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * The start of a payload, and a button that downloads all of it.
+ * @param {{path: string, changing?: boolean}} props `changing` keeps the preview up to date
+ */
+export function Payload(props) {
+  return can("browse") ? h(Preview, props) : notice("neutral", "Payloads and exceptions need the role reprise-browse.");
+}
+
+/** @param {{path: string, changing?: boolean}} props */
+function Preview({ path, changing }) {
+  const source = `SEMP/v2/monitor/${path}/payload`;
+  const preview = usePolling(() => loadPreview(source), source, { once: !changing });
+  return whenLoaded(preview, ({ content, extension, remark }) => {
+    if (!content) return hint("The payload is empty.");
+    async function download() {
+      const response = await request("GET", source, { signal: null });
+      saveFile(await response.blob(), `payload.${extension}`);
+    }
+    return h(
+      Form,
+      { submit: "Download", onSubmit: download, secondary: hint(remark) },
+      h("pre", { tabIndex: 0 }, content),
+    );
+  });
+}

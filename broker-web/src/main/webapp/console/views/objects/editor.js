@@ -1,0 +1,137 @@
+import { h } from "preact";
+import { useState } from "preact/hooks";
+import { declaredAttributes } from "../../api/schema.js";
+import { child, configure } from "../../api/semp.js";
+import { can } from "../../api/session.js";
+import { usePolling } from "../../state/polling.js";
+import { button, Field, valueOf } from "../../ui/controls.js";
+import { NONE, number, words } from "../../ui/format.js";
+import { Card, facts } from "../../ui/layout.js";
+import { confirmChange, Dialog, DialogForm, openDialog } from "../../ui/overlays.js";
+import { whenLoaded } from "../../ui/states.js";
+
+/** @typedef {{kind: Kind, path: string}} Target `path` is the collection's */
+
+/** @type {(target: Target, object: Row) => string} */
+const objectPath = ({ kind, path }, object) => child(path, (kind.idPrefix ?? "") + object[kind.key]);
+
+/** @param {Kind} kind */
+const useAttributes = (kind) => usePolling(() => declaredAttributes(kind), kind.schema, { once: true });
+
+/** @param {Target} target */
+export const createButton = (target) =>
+  can("configure") && button(`New ${target.kind.noun}`, () => openDialog(h(Editor, target)), { class: "primary" });
+
+/** @type {(target: Target, object: Row) => Children} */
+export const editButton = (target, object) =>
+  can("configure") && button("Edit", () => openDialog(h(Editor, { ...target, object })));
+
+/**
+ * @param {Target} target
+ * @param {Row} object
+ * @param {() => void} [onDeleted]
+ */
+export function deleteButton(target, object, onDeleted) {
+  const { noun, key, deletion } = target.kind;
+  async function run() {
+    await configure("DELETE", objectPath(target, object));
+    onDeleted?.();
+    return `Deleted ${noun} ${object[key]}.`;
+  }
+  const question = {
+    title: `Delete ${noun} ${object[key]}?`,
+    body: deletion,
+    submit: `Delete ${noun}`,
+    danger: true,
+    run,
+  };
+  return can("configure") && button("Delete", () => confirmChange(question), { class: "danger" });
+}
+
+/**
+ * Creates an object or edits one. Only edited settings are sent, so secrets and concurrent changes are kept.
+ * @param {Target & {object?: Row}} props
+ */
+function Editor({ kind, path, object }) {
+  const [changes, setChanges] = useState(object ? {} : { ...kind.initial });
+  const form = whenLoaded(useAttributes(kind), ({ key, settings }) => {
+    /** @param {Row} values */
+    async function run({ name }) {
+      const edited = settings.filter((setting) => setting.name in changes);
+      const body = Object.fromEntries(edited.map((setting) => [setting.name, typed(setting, changes[setting.name])]));
+      if (object) await configure("PATCH", objectPath({ kind, path }, object), body);
+      else await configure("POST", path, { [kind.key]: name, ...body });
+      return object ? `Saved ${kind.noun} ${object[kind.key]}.` : `Created ${kind.noun} ${name}.`;
+    }
+    /** @param {Row} setting */
+    const field = (setting) =>
+      settingField(setting, changes[setting.name] ?? object?.[setting.name] ?? setting.default, (value) =>
+        setChanges({ ...changes, [setting.name]: value }),
+      );
+    const common = settings.filter(({ name }) => kind.common?.includes(name) ?? true);
+    const others = settings.filter((setting) => !common.includes(setting));
+    return h(
+      DialogForm,
+      { submit: object ? "Save" : "Create", run },
+      !object &&
+        h(Field, {
+          label: kind.keyLabel ?? "Name",
+          name: "name",
+          required: true,
+          autofocus: true,
+          help: kind.keyLabel && key.description,
+        }),
+      h("div", { class: "fields" }, common.map(field)),
+      others.length > 0 &&
+        h("details", null, h("summary", null, "More settings"), h("div", { class: "fields" }, others.map(field))),
+    );
+  });
+  return h(
+    Dialog,
+    { title: object ? `Edit ${kind.noun} ${object[kind.key]}` : `New ${kind.noun}`, wide: !kind.keyLabel },
+    form,
+  );
+}
+
+/**
+ * A setting without a type, such as prefetch, takes a number or a word.
+ * @type {(setting: Row, value: string | boolean) => unknown}
+ */
+const typed = ({ type }, value) =>
+  type === "integer" || (!type && /^\d+$/.test(String(value))) ? Number(value) : value;
+
+/**
+ * @param {Row} setting
+ * @param {string | number | boolean} value
+ * @param {(value: string | boolean) => void} set
+ */
+function settingField(setting, value, set) {
+  const label = words(setting.name) + (setting.unit ? ` (${setting.unit})` : "");
+  const help = setting.description.split(" Allowed: ")[0].replaceAll("`", "");
+  if (setting.type === "boolean")
+    return h(Field, { label, help, type: "checkbox", checked: value, onChange: () => set(!value) });
+  const input = { label, help, value, onInput: (/** @type {Event} */ event) => set(valueOf(event)) };
+  if (setting.enum)
+    return h(Field, {
+      ...input,
+      options: Object.fromEntries(setting.enum.map((/** @type {string} */ word) => [word, word])),
+    });
+  if (setting.type === "integer")
+    return h(Field, { ...input, type: "number", required: true, min: setting.minimum, max: setting.maximum });
+  return h(Field, setting.writeOnly ? { ...input, type: "password", autocomplete: "new-password" } : input);
+}
+
+/** @param {{kind: Kind, object: Row, actions?: Children}} props */
+export function Settings({ kind, object, actions }) {
+  /** @param {Row} setting */
+  function shown({ name, description, unit = "" }) {
+    const value = object[name];
+    if (value === 0) return description.includes("0 means no limit") ? "No limit" : "0";
+    if (typeof value === "boolean") return value ? "Yes" : "No";
+    return typeof value === "number" ? `${number(value)} ${unit}` : value || NONE;
+  }
+  const values = whenLoaded(useAttributes(kind), ({ settings }) =>
+    facts(Object.fromEntries(settings.map((setting) => [words(setting.name), shown(setting)]))),
+  );
+  return h(Card, { title: "Settings", actions }, h("div", { class: "settings" }, values));
+}

@@ -1,0 +1,81 @@
+import { h } from "preact";
+import { QUEUES, TOPIC_ENDPOINTS } from "../../api/kinds.js";
+import { act, inVpn, list, read } from "../../api/semp.js";
+import { can } from "../../api/session.js";
+import { usePolling } from "../../state/polling.js";
+import { button } from "../../ui/controls.js";
+import { number, time, words } from "../../ui/format.js";
+import { badge, bar, Card, hint } from "../../ui/layout.js";
+import { confirmChange } from "../../ui/overlays.js";
+import { isReplaying } from "../endpoints/status.js";
+
+/** @param {{kind: Kind, endpoint: Row}} props */
+export function ReplayProgress({ kind, endpoint }) {
+  const {
+    [kind.key]: name,
+    replayedTxMsgCount: added,
+    replayedAckedMsgCount: consumed,
+    replayRemainingMsgCount: remaining,
+  } = endpoint;
+  const running = isReplaying(endpoint);
+  const path = inVpn(kind.collection, name);
+  const cancel = () =>
+    confirmChange({
+      title: `Cancel the replay to ${name}?`,
+      body: "Replayed messages that are not yet acknowledged are removed, and the earlier backlog returns.",
+      submit: "Stop the replay",
+      danger: true,
+      run: () => act(path, "cancelReplay").then(() => `Cancelled the replay to ${name}.`),
+    });
+  const counts = [
+    `${number(added)} replayed`,
+    `${number(consumed)} consumed`,
+    endpoint.replaySkippedMsgCount > 0 && `${number(endpoint.replaySkippedMsgCount)} damaged and skipped`,
+    running && remaining > 0 && `${number(remaining)} left to scan`,
+    running &&
+      endpoint.replayHeldBackMsgCount > 0 &&
+      `${number(endpoint.replayHeldBackMsgCount)} live messages waiting`,
+  ];
+  return h(
+    Card,
+    {
+      title: `Replay to ${name}`,
+      actions: [
+        stateBadge(endpoint),
+        running && can("operate") && button("Cancel replay", cancel, { class: "danger" }),
+      ],
+    },
+    endpoint.replayState !== "failed" &&
+      bar("progressbar", "Replay progress", running ? consumed / (added + remaining) : 1),
+    h(
+      "div",
+      { class: "heading" },
+      counts.filter(Boolean).join(" · "),
+      hint(`Started ${time(endpoint.lastReplayStartTime)}`),
+    ),
+  );
+}
+
+/** @param {Row} endpoint */
+function stateBadge({ replayState, lastReplayFailureReason: reason, bindCount }) {
+  if (replayState === "complete") return badge("good", "Complete");
+  if (replayState === "failed") return badge(reason === "REPLAY_CANCELLED" ? "neutral" : "bad", words(reason));
+  return bindCount > 0 ? badge("info", "Running") : badge("warning", "Waiting for a consumer");
+}
+
+/** @param {string} vpn its path */
+async function loadRunning(vpn) {
+  // Finding the replays scans all endpoints, so first ask whether there are any.
+  if ((await read(vpn, { select: "runningReplays" })).runningReplays === 0) return [];
+  const where = "replayState!=n/a,replayState!=complete,replayState!=failed";
+  const lists = [QUEUES, TOPIC_ENDPOINTS].map(async (kind) => {
+    const { rows } = await list(`${vpn}/${kind.collection}`, { where });
+    return rows.map((endpoint) => ({ key: `${kind.collection}/${endpoint[kind.key]}`, kind, endpoint }));
+  });
+  return (await Promise.all(lists)).flat();
+}
+
+export function RunningReplays() {
+  const vpn = inVpn();
+  return usePolling(() => loadRunning(vpn), vpn).data?.map((replay) => h(ReplayProgress, replay));
+}

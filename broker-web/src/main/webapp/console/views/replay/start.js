@@ -1,0 +1,176 @@
+import { h } from "preact";
+import { useState } from "preact/hooks";
+import { serverNow } from "../../api/http.js";
+import { QUEUES, TOPIC_ENDPOINTS } from "../../api/kinds.js";
+import { act, inVpn, list, read } from "../../api/semp.js";
+import { can } from "../../api/session.js";
+import { usePolling } from "../../state/polling.js";
+import { link, route, setQuery } from "../../state/route.js";
+import { button, Field, Form, valueOf } from "../../ui/controls.js";
+import { localInput, number, plural, time } from "../../ui/format.js";
+import { Card, facts, notice, stats } from "../../ui/layout.js";
+import { confirmChange } from "../../ui/overlays.js";
+import { isReplaying } from "../endpoints/status.js";
+import { Timeline } from "./timeline.js";
+
+const PRESET_SECONDS = { "Last 15 minutes": 900, "Last hour": 3600, "Last 24 hours": 86_400, "Whole log": undefined };
+
+/** @param {string} [text] */
+const seconds = (text = "") => (/^\d{1,11}$/.test(text) ? Number(text) : undefined);
+
+/**
+ * Chooses a range, which is kept in the address. The form asks for the endpoint unless it is given.
+ * @param {{log: Row, target?: {collection: string, name: string}}} props
+ */
+export function StartReplay({ log, target }) {
+  const { query } = route.value;
+  const [from, to, since] = [seconds(query.from), seconds(query.to), seconds(query.since)];
+  const [preset, setPreset] = useState(from || to || query.after ? "" : "Whole log");
+  // The time fields are recreated after a pick. Writing to them while the user types would reset their segments.
+  const [picks, setPicks] = useState(0);
+  /** @type {(range: Query, presetName?: string) => void} */
+  const pick = (range, presetName = "") => {
+    setQuery({ ...range, after: undefined });
+    setPreset(presetName);
+    setPicks(picks + 1);
+  };
+  const presets = Object.entries(PRESET_SECONDS).map(([name, span]) =>
+    button(name, () => pick({ since: span, from: span && serverNow() - span, to: undefined }, name), {
+      "aria-pressed": preset === name,
+    }),
+  );
+  const timeline = h(Timeline, { log, since, from, to, onPick: (start, end) => pick({ from: start, to: end }) });
+  if (!can("operate")) return h(Card, { title: "Timeline", actions: presets }, timeline);
+
+  /** @param {Query} range */
+  function onEdit(range) {
+    setQuery(range);
+    setPreset("");
+  }
+  /** @param {Row} values */
+  function onSubmit({ collection, name, rate }) {
+    // The broker rejects a start before the log was created. Here that simply means from the beginning.
+    const start = query.after ? { afterMsg: query.after } : from && from > log.createdTime ? { fromTime: from } : {};
+    return preview(target ?? { collection, name }, { ...start, toTime: to, ratePerSecond: Number(rate) });
+  }
+  return h(
+    Card,
+    { title: "Start a replay", actions: presets },
+    timeline,
+    h(
+      Form,
+      { submit: "Preview replay", onSubmit },
+      h(
+        "div",
+        { class: "fields three" },
+        query.after
+          ? h(Field, { label: "After message", readOnly: true, value: query.after })
+          : h(TimeField, {
+              key: `from${picks}`,
+              label: "From",
+              help: "Empty starts at the oldest message.",
+              initial: from,
+              onEdit: (value) => onEdit({ from: value }),
+            }),
+        h(TimeField, {
+          key: `to${picks}`,
+          label: "To",
+          help: "Empty ends at the newest message.",
+          initial: to,
+          onEdit: (value) => onEdit({ to: value }),
+        }),
+        h(Field, { label: "Messages per second", name: "rate", type: "number", min: 1, placeholder: "No limit" }),
+        !target && h(EndpointPicker, null),
+      ),
+    ),
+  );
+}
+
+/** @param {{label: string, help: string, initial?: number, onEdit: (unixSeconds?: number) => void}} props */
+function TimeField({ label, help, initial, onEdit }) {
+  const [defaultValue] = useState(initial ? localInput(initial) : "");
+  /** @param {Event} event */
+  const onInput = (event) => onEdit(Date.parse(valueOf(event)) / 1000 || undefined);
+  return h(Field, {
+    label,
+    help,
+    type: "datetime-local",
+    step: 1,
+    min: "2000-01-01T00:00",
+    max: "2999-01-01T00:00",
+    defaultValue,
+    onInput,
+  });
+}
+
+function EndpointPicker() {
+  const [kind, setKind] = useState(QUEUES);
+  const [search, setSearch] = useState("");
+  const path = inVpn(kind.collection);
+  const matches = usePolling(() => list(path, { search, select: kind.key, count: 20 }), [path, search], { once: true });
+  return [
+    h(Field, {
+      label: "Replay to",
+      name: "collection",
+      options: { queues: "Queue", topicEndpoints: "Topic endpoint" },
+      onChange: (/** @type {Event} */ event) =>
+        setKind(valueOf(event) === QUEUES.collection ? QUEUES : TOPIC_ENDPOINTS),
+    }),
+    h(Field, {
+      label: "Name",
+      name: "name",
+      required: true,
+      list: "endpoints",
+      placeholder: `Choose a ${kind.noun}`,
+      onInput: (/** @type {Event} */ event) => setSearch(valueOf(event)),
+    }),
+    h(
+      "datalist",
+      { id: "endpoints" },
+      matches.data?.rows.map((row) => h("option", { value: row[kind.key] })),
+    ),
+  ];
+}
+
+/**
+ * Shows the counts of a dry run, and starts the replay once they are confirmed.
+ * @param {{collection: string, name: string}} target
+ * @param {Row} request
+ */
+async function preview({ collection, name }, request) {
+  const path = inVpn(collection, name);
+  const progress = link([collection, name, "replay"], route.value.query);
+  const [counts, endpoint] = await Promise.all([act(path, "startReplay", { ...request, dryRun: true }), read(path)]);
+  const lost = counts.removedNotLoggedMsgCount;
+  const body = [
+    stats({
+      "In the range": number(counts.loggedMsgCount),
+      "To be replayed": number(counts.matchingMsgCount),
+      "To be removed": number(counts.removedMsgCount),
+    }),
+    facts({
+      "First message": time(counts.fromTime),
+      End: request.toTime ? time(request.toTime) : "The newest message",
+    }),
+    h("p", null, "The replayed messages replace the current backlog. Live messages follow them."),
+    counts.matchingMsgCount === 0 &&
+      notice("warning", "No message in this range matches the endpoint's subscriptions."),
+    isReplaying(endpoint) && notice("warning", "This cancels the replay that is running."),
+    counts.removedMsgCount > lost &&
+      (request.fromTime || request.afterMsg || request.toTime) &&
+      notice("warning", "Waiting messages outside this range are removed without being delivered."),
+    counts.topicFilterRemark && notice("info", counts.topicFilterRemark),
+    lost > 0 &&
+      notice(
+        "bad",
+        `The replay removes ${plural(lost, "message")} that the log does not hold. This cannot be undone once it completes.`,
+      ),
+    lost > 0 && h(Field, { type: "checkbox", required: true, label: `Discard ${plural(lost, "message")}` }),
+  ];
+  async function run() {
+    await act(path, "startReplay", request);
+    location.assign(progress);
+    return `Started a replay to ${name}.`;
+  }
+  confirmChange({ title: `Replay to ${name}?`, body, submit: "Start replay", danger: lost > 0, run });
+}

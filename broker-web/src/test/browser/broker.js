@@ -1,0 +1,31 @@
+export const ROOT = process.env.REPRISE_URL;
+
+export const password = (user) => process.env[`REPRISE_PASSWORD_${user}`];
+
+/** Calls the API as the administrator, independently of the browser. */
+export async function call(method, path, body, type = "application/json") {
+  const headers = { Authorization: `Basic ${btoa(`admin:${password("admin")}`)}`, "Content-Type": type };
+  const response = await fetch(`${ROOT}/${path}`, { method, headers, body });
+  if (!response.ok) throw new Error(`${method} ${path}: ${await response.text()}`);
+  return (await response.json()).data;
+}
+
+export const monitor = (path) => call("GET", `SEMP/v2/monitor/msgVpns/default/${path}`);
+
+export const act = (path) => call("PUT", `SEMP/v2/action/msgVpns/default/${path}`, "{}");
+
+export const put = (path, settings = {}) =>
+  call("PUT", `SEMP/v2/config/msgVpns/default/${path}`, JSON.stringify(settings));
+
+export const publish = (topic, body, type) =>
+  call("POST", `rest/v1/default/TOPIC/${encodeURIComponent(topic)}`, body, type);
+
+export const retain = (subject, body) => call("POST", `rest/produce?subject=${encodeURIComponent(subject)}`, body);
+
+export const depth = async (queue) => (await monitor(`queues/${encodeURIComponent(queue)}`)).spooledMsgCount;
+
+export async function createQueue(name, topic, settings) {
+  const path = `queues/${encodeURIComponent(name)}`;
+  await put(path, { ingressEnabled: true, egressEnabled: true, ...settings });
+  if (topic) await put(`${path}/subscriptions/${encodeURIComponent(topic)}`);
+}
