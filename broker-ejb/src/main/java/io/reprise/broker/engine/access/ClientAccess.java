@@ -99,7 +99,7 @@ public final class ClientAccess {
             throw denied("connecting", "client username enabled=false", "enabled=true");
         }
         if (!rules.mayConnect()) {
-            throw denied("connecting", "from " + client.address(), "addresses that its ACL profile lets connect");
+            throw denied("connecting", "from " + client.address(), "addresses permitted by the client's ACL profile");
         }
         return rules;
     }
@@ -123,14 +123,19 @@ public final class ClientAccess {
     public void requirePublish(EndpointDirectory directory, TopicName topic) {
         if (!connected(directory).publish().allows(topic)) {
             throw denied(
-                    "publishing", "topic '" + topic.text() + "'", "topics that its ACL profile lets it publish to");
+                    "publishing",
+                    "topic '" + topic.text() + "'",
+                    "topics that the client's ACL profile permits for publishing");
         }
     }
 
     /** @throws BrokerException {@code ACCESS_DENIED} unless the client may subscribe to the topic */
     public void requireRead(EndpointDirectory directory, TopicName topic) {
         if (!connected(directory).subscribe().allows(topic)) {
-            throw denied("reading", "topic '" + topic.text() + "'", "topics that its ACL profile lets it subscribe to");
+            throw denied(
+                    "reading",
+                    "topic '" + topic.text() + "'",
+                    "topics that the client's ACL profile permits for subscribing");
         }
     }
 
@@ -141,7 +146,7 @@ public final class ClientAccess {
             throw denied(
                     "subscribing",
                     "topic filter '" + filter.text() + "'",
-                    "filters all of whose topics its ACL profile lets it subscribe to");
+                    "filters that match only topics permitted by the client's ACL profile");
         }
     }
 

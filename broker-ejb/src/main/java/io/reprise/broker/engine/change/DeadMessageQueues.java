@@ -72,7 +72,7 @@ public final class DeadMessageQueues {
                         ErrorCode.INVALID_PARAMETER,
                         label,
                         String.join(" -> ", passed) + " -> " + at,
-                        "queues of which none is its own dead message queue");
+                        "dead message queues that do not form a cycle");
             }
             Optional<EndpointName> further =
                     next == null ? Optional.empty() : next.settings().deadMsgQueue();

@@ -68,7 +68,7 @@ public final class EndpointSteps {
         if (draft.endpoint(kind, name) != null) {
             throw new BrokerException(
                     ErrorCode.ALREADY_EXISTS,
-                    EndpointConfig.label(kind, name) + " exists already in VPN '" + draft.vpn() + "'");
+                    EndpointConfig.label(kind, name) + " already exists in VPN '" + draft.vpn() + "'");
         }
         List<TopicFilter> filters = List.copyOf(new TreeSet<>(subscriptions));
         refuseSecondTopic(kind, name, filters);
@@ -115,8 +115,8 @@ public final class EndpointSteps {
             throw BrokerException.refused(
                     ErrorCode.NOT_ALLOWED,
                     "maxMsgSpoolUsage or partitionCount of " + before.label(),
-                    "a replay of it runs",
-                    "a change that leaves it the kind of queue it is; cancel the replay first");
+                    "a replay is running",
+                    "a change that keeps the queue's type; cancel the replay first");
         }
     }
 
@@ -149,7 +149,7 @@ public final class EndpointSteps {
         if (before.subscriptions().contains(filter)) {
             throw new BrokerException(
                     ErrorCode.ALREADY_EXISTS,
-                    "subscription '" + filter.text() + "' exists already on " + before.label());
+                    "subscription '" + filter.text() + "' already exists on " + before.label());
         }
         TreeSet<TopicFilter> filters = new TreeSet<>(before.subscriptions());
         filters.add(filter);

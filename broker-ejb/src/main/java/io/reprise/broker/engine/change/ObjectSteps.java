@@ -45,7 +45,7 @@ public final class ObjectSteps {
         name.kind().parent().ifPresent(parent -> require(name.owner()));
         if (draft.objects().find(name) != null) {
             throw new BrokerException(
-                    ErrorCode.ALREADY_EXISTS, name.label() + " exists already in VPN '" + draft.vpn() + "'");
+                    ErrorCode.ALREADY_EXISTS, name.label() + " already exists in VPN '" + draft.vpn() + "'");
         }
         return put(new ObjectView(name, values, FirstVersion.next(), draft.nowMillis()));
     }

@@ -24,7 +24,7 @@ final class PartitionedQueues {
         }
         if (settings.isLastValueQueue()) {
             throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER, what, "maxMsgSpoolUsage=0, a last-value queue", "1 and more");
+                    ErrorCode.INVALID_PARAMETER, what, "maxMsgSpoolUsage=0, a last-value queue", "1 or more");
         }
     }
 

@@ -34,7 +34,7 @@ public final class ReplayLogSteps {
                     ReplayLogConfig.label(name),
                     ReplayLogAttributes.MAX_SPOOL_USAGE + " = 0 while " + ReplayLogAttributes.INGRESS_ENABLED + " or "
                             + ReplayLogAttributes.EGRESS_ENABLED,
-                    ReplayLogAttributes.MAX_SPOOL_USAGE + " of 1 and more, or both off");
+                    ReplayLogAttributes.MAX_SPOOL_USAGE + " of at least 1, or both disabled");
         }
     }
 
@@ -78,13 +78,13 @@ public final class ReplayLogSteps {
         }
         if (existing.name().equals(name)) {
             throw new BrokerException(
-                    ErrorCode.ALREADY_EXISTS, existing.label() + " exists already in VPN '" + draft.vpn() + "'");
+                    ErrorCode.ALREADY_EXISTS, existing.label() + " already exists in VPN '" + draft.vpn() + "'");
         }
         throw BrokerException.refused(
                 ErrorCode.NOT_ALLOWED,
                 ReplayLogConfig.label(name),
                 "VPN '" + draft.vpn() + "' has " + existing.label(),
-                "one replay log a VPN; delete the other first");
+                "one replay log per VPN; delete the other first");
     }
 
     public ReplayLogConfig change(String name, ReplayLogSettings settings, long expectedVersion) {
@@ -102,7 +102,7 @@ public final class ReplayLogSteps {
         if (before.filters().filters().contains(filter)) {
             throw new BrokerException(
                     ErrorCode.ALREADY_EXISTS,
-                    "topic filter '" + filter.text() + "' exists already on " + before.label());
+                    "topic filter '" + filter.text() + "' already exists on " + before.label());
         }
         List<TopicFilter> filters = new ArrayList<>(before.filters().filters());
         filters.add(filter);

@@ -77,7 +77,8 @@ public final class Admission {
                 return refusal(
                         endpoint,
                         ErrorCode.LOW_PRIORITY_REJECTED,
-                        "message of priority " + message.message().priority() + " with " + messages + " messages there",
+                        "message of priority " + message.message().priority() + " with a backlog of " + messages
+                                + " messages",
                         "rejectLowPriorityMsgLimit=" + settings.rejectLowPriorityMsgLimit());
             }
         }

@@ -46,7 +46,7 @@ public final class CopyOperation extends Operation {
         EndpointConfig endpoint = directory.byId(endpointId);
         EndpointState on = state.endpoint(endpointId);
         if (endpoint == null || on == null) {
-            settle(new Rejected(ErrorCode.NOT_FOUND, "the endpoint was deleted meanwhile"));
+            settle(new Rejected(ErrorCode.NOT_FOUND, "the endpoint has been deleted"));
             return true;
         }
         Rejected gone = gone(state);
@@ -75,12 +75,12 @@ public final class CopyOperation extends Operation {
                     ? null
                     : new Rejected(
                             ErrorCode.REPLAY_START_MESSAGE_UNAVAILABLE,
-                            "message " + msgId + " has left the replay log");
+                            "message " + msgId + " is no longer in the replay log");
         }
         EndpointState source = state.endpoint(sourceId);
         return source != null && source.contains(msgId)
                 ? null
-                : new Rejected(ErrorCode.NOT_FOUND, "message " + msgId + " has left its endpoint");
+                : new Rejected(ErrorCode.NOT_FOUND, "message " + msgId + " is no longer on its endpoint");
     }
 
     private static MessageSlot template(MessageSlot original, EndpointConfig endpoint, Draft draft) {

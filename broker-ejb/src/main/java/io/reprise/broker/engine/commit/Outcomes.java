@@ -15,7 +15,7 @@ public final class Outcomes {
 
     static Rejected notItsTurn(long millis) {
         return new Rejected(
-                ErrorCode.BACK_PRESSURE, "not stored: did not get its turn within publishTimeout, " + millis + " ms");
+                ErrorCode.BACK_PRESSURE, "not stored: still queued after publishTimeout, " + millis + " ms");
     }
 
     static Unknown unknownAfter(long millis) {

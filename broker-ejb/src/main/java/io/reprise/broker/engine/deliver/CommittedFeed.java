@@ -138,8 +138,8 @@ final class CommittedFeed {
                         .forEach(selecting::add);
             }
         });
-        selecting.forEach(
-                flow -> flow.end(ErrorCode.NOT_SUPPORTED, changed.label() + " was partitioned: no selectors on it"));
+        selecting.forEach(flow -> flow.end(
+                ErrorCode.NOT_SUPPORTED, changed.label() + " is now partitioned and does not support selectors"));
     }
 
     // ---- replays [spec 2.4] ----

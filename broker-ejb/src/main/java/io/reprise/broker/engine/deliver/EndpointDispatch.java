@@ -106,7 +106,7 @@ public final class EndpointDispatch {
                     "bind to " + config().label() + " with partitionCount="
                             + config().settings().partitionCount(),
                     "a selector",
-                    "none: what it doesn't want would be in its partition's way");
+                    "no selector, because a skipped message would block its partition");
         }
     }
 

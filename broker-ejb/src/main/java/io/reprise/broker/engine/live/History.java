@@ -131,7 +131,7 @@ final class History {
     private static KeptRing ring(Subject subject) {
         KeptRing ring = subject.kept;
         if (ring == null) {
-            throw new IllegalStateException("nothing kept of " + subject.topic);
+            throw new IllegalStateException("no history for " + subject.topic);
         }
         return ring;
     }

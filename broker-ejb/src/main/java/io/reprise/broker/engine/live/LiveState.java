@@ -98,7 +98,7 @@ final class LiveState {
             }
         } catch (RuntimeException e) {
             subjects.distrust(head.lastMsgId());
-            endAll("the live side failed: " + e);
+            endAll("the live event loop failed: " + e);
             throw e;
         } finally {
             lastMsgId = Math.max(lastMsgId, head.lastMsgId());
@@ -207,7 +207,7 @@ final class LiveState {
         try {
             begin(stream);
         } catch (RuntimeException e) {
-            end(stream, "the live side failed: " + e);
+            end(stream, "the live event loop failed: " + e);
             throw e;
         }
     }
@@ -256,7 +256,7 @@ final class LiveState {
 
     private void endSlow(Subscriber stream) {
         counters.slowEnded.increment();
-        end(stream, "did not keep up: too many guaranteed messages wait for all live subscribers");
+        end(stream, "did not keep up: the shared buffer of live subscribers is full of guaranteed messages");
     }
 
     private EndpointIds receivers(String topic, @Nullable Subject known) {

@@ -287,7 +287,7 @@ public final class EntryCodec {
     static boolean readBoolean(WireReader in) {
         int stored = in.readByte();
         if (stored > 1) {
-            throw new MalformedWireException("truth value " + stored + ", allowed 0-1");
+            throw new MalformedWireException("boolean value " + stored + ", allowed 0-1");
         }
         return stored == 1;
     }

@@ -72,7 +72,7 @@ public final class ObjectReferences {
     public static void requireUnnamed(ObjectLookup objects, ObjectName name) {
         if (PERMANENT.contains(name)) {
             throw BrokerException.refused(
-                    ErrorCode.NOT_ALLOWED, "deleting " + name.label(), "each VPN has it", "changing it");
+                    ErrorCode.NOT_ALLOWED, "deleting " + name.label(), "it is built in", "changing it");
         }
         if (name.kind() == ObjectKind.ACL_PROFILE) {
             objects.of(ObjectKind.CLIENT_USERNAME, "").stream()
@@ -84,8 +84,8 @@ public final class ObjectReferences {
                         throw BrokerException.refused(
                                 ErrorCode.NOT_ALLOWED,
                                 "deleting " + name.label(),
-                                user.name().label() + " has it",
-                                "giving that another first");
+                                user.name().label() + " refers to it",
+                                "deletion after the reference is changed");
                     });
         }
     }

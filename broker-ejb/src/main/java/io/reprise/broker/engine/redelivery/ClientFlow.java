@@ -48,7 +48,7 @@ final class ClientFlow extends EngineFlow {
         if (endpoint.settings().accessType() != AccessType.EXCLUSIVE) {
             throw BrokerException.refused(
                     ErrorCode.REPLAY_NOT_EXCLUSIVE,
-                    "replay of " + endpoint.label() + " asked for by '" + request.clientName() + "'",
+                    "replay of " + endpoint.label() + " requested by '" + request.clientName() + "'",
                     "accessType=" + endpoint.settings().accessType().sempName(),
                     "accessType=exclusive");
         }
@@ -60,7 +60,7 @@ final class ClientFlow extends EngineFlow {
         }
         throw new BrokerException(
                 ErrorCode.REPLAY_NOT_ACTIVE_FLOW,
-                "replay of " + endpoint.label() + " asked for by '" + request.clientName()
-                        + "', which stands by: another flow gets its messages");
+                "replay of " + endpoint.label() + " requested by '" + request.clientName()
+                        + "', which stands by while another consumer is active");
     }
 }

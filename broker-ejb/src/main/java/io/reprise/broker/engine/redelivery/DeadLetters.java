@@ -93,21 +93,22 @@ final class DeadLetters {
         MessageSlot slot = message.slot();
         Alias alias = slot.alias();
         if (alias == null || !alias.dead()) {
-            return new Obstruction(RetryObstacle.NOT_DEAD, "it was published here");
+            return new Obstruction(RetryObstacle.NOT_DEAD, "it was published to this queue, not dead-lettered");
         }
         EndpointConfig home = directory.byId(alias.home());
         if (home == null) {
             return new Obstruction(RetryObstacle.ORIGIN_DELETED, "'" + alias.homeName() + "' was deleted");
         }
         if (home.id() == ref.endpointId()) {
-            return new Obstruction(RetryObstacle.NO_ROOM, home.label() + " is where it died and where it is");
+            return new Obstruction(RetryObstacle.NO_ROOM, home.label() + " is both its source and its current queue");
         }
         String refusal = refusal(home, slot, draft);
         if (refusal != null) {
             return new Obstruction(RetryObstacle.NO_ROOM, refusal);
         }
         if (hasNewerValue(home, draft)) {
-            return new Obstruction(RetryObstacle.REPLACED, home.label() + " keeps the last value and has a newer one");
+            return new Obstruction(
+                    RetryObstacle.REPLACED, home.label() + " is a last-value queue with a newer message");
         }
         long expirationMillis = Admission.deadline(draft.nowMillis(), message.ttlMillis());
         place(
@@ -146,7 +147,7 @@ final class DeadLetters {
     private @Nullable String refusal(EndpointConfig target, MessageSlot slot, Draft draft) {
         EndpointState there = draft.state().endpoint(target.id());
         if (there == null) {
-            return target.label() + " is being made";
+            return target.label() + " is being created";
         }
         long addedBytes = draft.added(target.id()).bytes;
         long limitBytes = overflow.limitBytes(target, there, addedBytes);

@@ -97,7 +97,7 @@ final class EngineMessages implements EndpointMessages {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER,
                     "message '" + id.format() + "'",
-                    "of another origin",
+                    "from another VPN, or from before a restore",
                     "messages of VPN '" + scope.caller().vpnName() + "'");
         }
         VpnCore core = epoch.core();

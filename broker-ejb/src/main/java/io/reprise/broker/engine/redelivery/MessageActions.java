@@ -71,7 +71,8 @@ final class MessageActions {
         if (obstruction != null) {
             throw notAllowed(
                     msgId,
-                    "can't go back to where it died: " + obstruction.obstacle().text() + ", " + obstruction.text());
+                    "cannot be retried to its source endpoint: "
+                            + obstruction.obstacle().text() + ", " + obstruction.text());
         }
         return true;
     }
@@ -81,12 +82,13 @@ final class MessageActions {
         for (Candidate candidate : batch) {
             MessageSlot slot = candidate.slot();
             if (slot.deadLetter() == null) {
-                tally.stays(new Obstruction(RetryObstacle.NOT_DEAD, "it was published here"));
+                tally.stays(
+                        new Obstruction(RetryObstacle.NOT_DEAD, "it was published to this queue, not dead-lettered"));
             } else if (candidate.isDamaged()) {
-                tally.stays(new Obstruction(RetryObstacle.DAMAGED, "its bytes can't be read"));
+                tally.stays(new Obstruction(RetryObstacle.DAMAGED, "its content cannot be read"));
             } else if (!dispatch.seizures().seizeEvenDamaged(slot.msgId())) {
                 tally.stays(new Obstruction(
-                        RetryObstacle.NOT_FREE, "somebody has it, or a prepared branch acknowledges it"));
+                        RetryObstacle.NOT_FREE, "the message is in flight or held by a prepared XA transaction"));
             } else {
                 seized.add(new DeadMessage(slot, candidate.ttlMillis()));
             }

@@ -113,7 +113,7 @@ final class MessageListing {
                 .deadMsgQueue()
                 .map(name -> core.directory().byName(EndpointKind.QUEUE, name.text()) == null
                         ? "its dead message queue '" + name + "' does not exist"
-                        : "its dead message queue '" + name + "' takes none")
-                .orElse("waits to be deleted");
+                        : "its dead message queue '" + name + "' does not accept messages")
+                .orElse("deletion is pending");
     }
 }

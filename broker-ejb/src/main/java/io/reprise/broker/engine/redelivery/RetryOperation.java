@@ -62,7 +62,7 @@ final class RetryOperation extends Operation {
             AckRef ref = seizedFrom.ref(slot.msgId(), slot.sizeBytes());
             Obstruction obstruction = seizedFrom.seizures().isSeized(slot.msgId()) && draft.isThere(ref)
                     ? deadLetters.retry(ref, message, draft)
-                    : new Obstruction(RetryObstacle.NOT_FREE, "it is gone meanwhile");
+                    : new Obstruction(RetryObstacle.NOT_FREE, "the message has been removed");
             if (obstruction == null) {
                 moved++;
             } else {

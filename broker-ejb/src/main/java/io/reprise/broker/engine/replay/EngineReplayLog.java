@@ -94,7 +94,7 @@ final class EngineReplayLog implements ReplayLog {
     private static List<LoggedMessage> page(Work work, long fromMsgId, int limit, LongFunction<Page> pages) {
         if (limit < 1 || limit > MAX_LIMIT) {
             throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER, "limit of a page of the replay log", limit, "1 to " + MAX_LIMIT);
+                    ErrorCode.INVALID_PARAMETER, "page size for the replay log", limit, "1 to " + MAX_LIMIT);
         }
         return reading(() -> {
             List<LoggedMessage> messages = new ArrayList<>();
@@ -163,7 +163,7 @@ final class EngineReplayLog implements ReplayLog {
         Work work = work();
         if (id.origin() != work.originBits()) {
             throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER, "message to trim the replay log before", id, "an id of this VPN");
+                    ErrorCode.INVALID_PARAMETER, "message id for trimming the replay log", id, "an id of this VPN");
         }
         return trim(work.core(), reading(() -> work.reader().cutBefore(id.msgId())));
     }

@@ -118,7 +118,7 @@ final class ReplayDecider {
             return new Rejected(
                     ErrorCode.REPLAY_START_MESSAGE_UNAVAILABLE,
                     "replay of " + endpoint.label() + ": message "
-                            + order.startMsgId().getAsLong() + " has left the replay log");
+                            + order.startMsgId().getAsLong() + " is no longer in the replay log");
         }
         return null;
     }
@@ -140,7 +140,7 @@ final class ReplayDecider {
                 && replay.generation() == feed.generation()
                 && replay.cursorMsgId() == feed.fromMsgId();
         if (endpoint == null || on == null || !current) {
-            operation.settle(new Rejected(ErrorCode.REPLAY_NOT_RUNNING, "the replay has ended, or has gone on"));
+            operation.settle(new Rejected(ErrorCode.REPLAY_NOT_RUNNING, "the replay has ended or advanced"));
             return true;
         }
         if (endpoint.settings().isLastValueQueue()) {
@@ -328,7 +328,7 @@ final class ReplayDecider {
                 ? replay.state() == ReplayState.PENDING_COMPLETE
                 : replay.state().isRunning();
         if (on == null || !meant || !possible || complete && remaining(on, draft) > 0) {
-            end.settle(new Rejected(ErrorCode.REPLAY_NOT_RUNNING, "no replay runs that could end so"));
+            end.settle(new Rejected(ErrorCode.REPLAY_NOT_RUNNING, "no matching replay is running"));
             return true;
         }
         end(on, failure, draft);

@@ -102,7 +102,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
                     ErrorCode.INVALID_PARAMETER,
                     "replayId of a replay of " + endpoint.label(),
                     "'" + replayId + "'",
-                    "1–" + MAX_REPLAY_ID + " characters, by which the request is known when it comes again");
+                    "1–" + MAX_REPLAY_ID + " characters that identify a repeated request");
         }
         // An accepted one does nothing, whatever has become of its start since.
         return wasStarted(caller, kind, endpointName, replayId)
@@ -143,7 +143,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
                 .end(endpoint.id(), 0, ReplayFailure.CANCELLED)
                 .await();
         if (outcome instanceof CommitOutcome.Rejected rejected && rejected.code() == ErrorCode.REPLAY_NOT_RUNNING) {
-            throw new BrokerException(ErrorCode.REPLAY_NOT_RUNNING, "no replay of " + endpoint.label() + " runs");
+            throw new BrokerException(ErrorCode.REPLAY_NOT_RUNNING, "no replay of " + endpoint.label() + " is running");
         }
         outcome.orThrow();
     }

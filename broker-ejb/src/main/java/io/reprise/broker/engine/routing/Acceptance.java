@@ -147,9 +147,9 @@ final class Acceptance {
         } else if (bytes(planned, operation, draft) > maxOperationBytes) {
             refusal = new Rejected(
                     ErrorCode.MESSAGE_TOO_BIG,
-                    "not stored: " + bytes(planned, operation, draft)
-                            + " B in the log's entry, with a place on each endpoint it" + " goes to; allowed: "
-                            + maxOperationBytes + " B, half of the database's max_allowed_packet");
+                    "not stored: the log entry needs " + bytes(planned, operation, draft)
+                            + " B, including a reference for each endpoint; allowed: " + maxOperationBytes
+                            + " B, half of the database's max_allowed_packet");
         }
         if (refusal == null) {
             return false;

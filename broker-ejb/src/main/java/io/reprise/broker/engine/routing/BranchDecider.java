@@ -50,7 +50,7 @@ final class BranchDecider {
         }
         if (state.branch(prepare.branch()) != null || state.heuristics().containsKey(prepare.branch())) {
             prepare.settle(
-                    new Rejected(ErrorCode.XA_DUPLICATE_BRANCH, "branch " + prepare.branch() + " is prepared already"));
+                    new Rejected(ErrorCode.XA_DUPLICATE_BRANCH, "branch " + prepare.branch() + " is already prepared"));
             return true;
         }
         List<AckRef> acks = acceptance.acknowledgeable(prepare.acknowledgements(), draft);

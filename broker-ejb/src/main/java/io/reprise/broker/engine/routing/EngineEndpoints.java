@@ -173,7 +173,7 @@ public class EngineEndpoints implements VpnEndpoints {
                     ErrorCode.NOT_ALLOWED,
                     what + " " + EndpointConfig.label(kind, name),
                     "the name of a temporary endpoint",
-                    "other names; it is made for its owner and gone with it");
+                    "other names; the broker creates and deletes temporary endpoints");
         }
     }
 

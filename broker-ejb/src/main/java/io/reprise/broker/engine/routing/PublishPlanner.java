@@ -153,7 +153,7 @@ final class PublishPlanner {
         if (targets.length == 0 && hearsOfIt && directory.vpn().settings().rejectsUnmatched()) {
             return new Planned.Refused(new Rejected(
                     ErrorCode.NO_SUBSCRIPTION_MATCH,
-                    "no endpoint attracts topic '" + message.topic().text() + "'"));
+                    "no endpoint subscribes to topic '" + message.topic().text() + "'"));
         }
         long expirationMillis = Admission.deadline(draft.nowMillis(), message.ttlMillis());
         List<Placement> placements = new ArrayList<>(targets.length);
@@ -182,7 +182,7 @@ final class PublishPlanner {
             return new Planned.Refused(new Rejected(
                     ErrorCode.BACK_PRESSURE,
                     "sequence " + stamp.sequence() + " of publisher '" + stamp.publisherId()
-                            + "' is in a prepared branch: whether it is accepted is not decided yet"));
+                            + "' is in a prepared branch whose outcome is pending"));
         }
         PublisherWindow window = state.publisher(publisher.publisherId());
         PublisherWindow.Known known = window == null ? PublisherWindow.Known.NEW : window.known(publisher.sequence());

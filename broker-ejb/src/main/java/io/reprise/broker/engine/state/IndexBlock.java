@@ -144,8 +144,8 @@ final class IndexBlock {
 
     private static void requireLog(int format, long firstCommitNo) {
         if (format == FORMAT_WITHOUT_LOG) {
-            throw new MalformedWireException("entry block from " + firstCommitNo + " on is of format " + format
-                    + ", which does not say what the replay log holds, and has entries that are logged");
+            throw new MalformedWireException("the entry block starting at " + firstCommitNo
+                    + " has logged entries, but its format " + format + " has no replay log information");
         }
     }
 }

@@ -56,9 +56,9 @@ final class PreparedDataSource implements DataSource {
     /** Without validation a pool hands out the same dead connection for ever after its database was restarted. */
     private static SQLException onlyDeadOnes(SQLException failure) {
         SQLException found = new SQLException(
-                "The datasource handed out " + TRIES + " dead connections one after the other; it must validate them"
-                        + " (validate-on-match = true with a valid-connection-checker, or an exception-sorter). The last: "
-                        + SqlFailure.text(failure),
+                "The datasource returned " + TRIES
+                        + " dead connections in a row; it must validate them (validate-on-match = true with a "
+                        + "valid-connection-checker, or an exception-sorter). Last error: " + SqlFailure.text(failure),
                 "08000");
         found.addSuppressed(failure);
         return found;
@@ -66,7 +66,7 @@ final class PreparedDataSource implements DataSource {
 
     @Override
     public Connection getConnection(String user, String password) throws SQLException {
-        throw new SQLFeatureNotSupportedException("The pool knows its user.");
+        throw new SQLFeatureNotSupportedException("Credentials are configured on the connection pool.");
     }
 
     @Override

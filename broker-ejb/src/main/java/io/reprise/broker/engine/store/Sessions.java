@@ -55,7 +55,7 @@ final class Sessions {
                     .setParameter("epoch", epoch)
                     .executeUpdate();
             if (owned == 0) {
-                throw new FencedException("VPN '" + vpn + "' was taken over: epoch " + epoch + " is past");
+                throw new FencedException("VPN '" + vpn + "' was taken over: epoch " + epoch + " has ended");
             }
             work.accept(session);
             return owned;

@@ -185,8 +185,8 @@ final class EngineDefinitions implements BrokerDefinitions {
     private static BrokerException inBetween(BrokerException refusal, List<String> done) {
         return new BrokerException(
                 refusal.code(),
-                refusal.getMessage() + " | changed already: VPNs " + String.join(", ", done)
-                        + "; the same import again does the rest",
+                refusal.getMessage() + " | already changed: VPNs " + String.join(", ", done)
+                        + "; repeat the import to apply the rest",
                 refusal);
     }
 

@@ -111,7 +111,7 @@ class StoredRowsFormat1Test {
 
         assertThatThrownBy(() -> IndexBlock.load(512, block))
                 .isInstanceOf(MalformedWireException.class)
-                .hasMessageContaining("does not say what the replay log holds");
+                .hasMessageContaining("has no replay log information");
     }
 
     @Test

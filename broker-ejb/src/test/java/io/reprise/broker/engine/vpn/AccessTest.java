@@ -367,7 +367,7 @@ class AccessTest {
                 .hasMessageContaining("'u'");
         assertThatThrownBy(() ->
                         broker.administration.objects().delete(ObjectName.of(ObjectKind.ACL_PROFILE, "default"), -1))
-                .hasMessageContaining("each VPN has it");
+                .hasMessageContaining("it is built in");
         assertThatThrownBy(() -> createUser("v", "missing")).hasMessageContaining("'missing'");
 
         broker.administration.objects().delete(ObjectName.of(ObjectKind.CLIENT_USERNAME, "u"), -1);

@@ -326,7 +326,7 @@ class DefinitionsOfEverythingTest {
 
         assertThat(read.problems().toString())
                 .contains("definitionsVersion = 2")
-                .contains("subscriptionTopic 't' is there twice")
+                .contains("subscriptionTopic 't' is defined twice")
                 .contains("colour = 1")
                 .contains("publishTopicExceptionSyntax = mqtt");
     }

@@ -215,10 +215,10 @@ class DefinitionsTest {
                 .contains("#TEMP/x")
                 .contains("queueName is missing")
                 .contains("partitionCount=4")
-                .contains("queue 'good' of VPN 'default': it is there twice")
+                .contains("queue 'good' of VPN 'default': it is defined twice")
                 .contains("VPN 'default', topic endpoint 't': selector")
                 .contains("subscriptions of topic endpoint 'two'")
-                .contains("one replay log a VPN")
+                .contains("one replay log per VPN")
                 .contains("maxSpoolUsage = 0")
                 .contains("aclProfileName of client username 'u': 'none', which does not exist");
         assertThat(text(exported())).isEqualTo(before);

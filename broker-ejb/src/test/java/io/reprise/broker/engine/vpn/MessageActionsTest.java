@@ -121,7 +121,7 @@ class MessageActionsTest {
         assertThatThrownBy(() -> messages("q").copyFrom("other", id)).hasMessageContaining("is not on queue 'other'");
         assertThatThrownBy(() ->
                         messages("other").copyFrom("q", new ReplicationGroupMsgId(id.origin() + 1, id.msgId())))
-                .hasMessageContaining("of another origin");
+                .hasMessageContaining("from another VPN, or from before a restore");
         assertThat(broker.spooled("other")).isZero();
     }
 
@@ -275,14 +275,14 @@ class MessageActionsTest {
                 .build();
         broker.vpn.commit(WorkUnit.publishing(forged)).orThrow();
 
-        assertStays(only(DMQ).msgId(), "not-dead, it was published here");
+        assertStays(only(DMQ).msgId(), "not-dead, it was published to this queue, not dead-lettered");
         assertThat(messages(DMQ).retry("")).isEqualTo(new RetryResult(0, Map.of(RetryObstacle.NOT_DEAD, 1L)));
         assertThat(broker.spooled("q")).isZero();
     }
 
     private void assertStays(long msgId, String... why) {
         assertThatThrownBy(() -> messages(DMQ).retryOne(msgId))
-                .hasMessageContaining("can't go back to where it died: ")
+                .hasMessageContaining("cannot be retried to its source endpoint: ")
                 .hasMessageContainingAll(why);
     }
 

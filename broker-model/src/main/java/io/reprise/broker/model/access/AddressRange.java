@@ -59,7 +59,7 @@ public record AddressRange(String text, byte[] start, int prefixBits) {
                 ErrorCode.INVALID_PARAMETER,
                 "address range",
                 "'" + text + "'",
-                "an IPv4 or IPv6 address, or one and the length of its prefix, as 10.1.0.0/16");
+                "an IPv4 or IPv6 address, or a CIDR range such as 10.1.0.0/16");
     }
 
     /** Whether an address lies in it, through whatever interface it was reached ({@code fe80::1%eth0}); one that is none does not. */

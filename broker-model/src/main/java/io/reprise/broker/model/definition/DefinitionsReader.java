@@ -77,7 +77,7 @@ public final class DefinitionsReader {
 
     private void refuseSecond(DefinitionEntry entry, Object key) {
         if (!seen.add(key)) {
-            entry.problem(ErrorCode.INVALID_PARAMETER, "it is there twice; allowed: once");
+            entry.problem(ErrorCode.INVALID_PARAMETER, "it is defined twice; allowed: once");
         }
     }
 
@@ -125,7 +125,7 @@ public final class DefinitionsReader {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER,
                     "endpoint name '" + text + "'",
-                    "another name of the dead message queue",
+                    "an alias of the dead message queue",
                     "'" + EndpointName.DEAD_MESSAGE_QUEUE.text() + "'");
         }
     }
@@ -136,7 +136,8 @@ public final class DefinitionsReader {
             String text = each.takeName(attribute, TopicFilter::of);
             each.refuseRest();
             if (text != null && !filters.add(TopicFilter.of(text))) {
-                entry.problem(ErrorCode.INVALID_PARAMETER, attribute + " '" + text + "' is there twice; allowed: once");
+                entry.problem(
+                        ErrorCode.INVALID_PARAMETER, attribute + " '" + text + "' is defined twice; allowed: once");
             }
         }
         return List.copyOf(filters);

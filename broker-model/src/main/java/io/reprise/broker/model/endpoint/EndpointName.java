@@ -43,7 +43,7 @@ public record EndpointName(String text) implements Comparable<EndpointName> {
     public static EndpointName ofNew(String text) {
         EndpointName name = new EndpointName(text);
         if (name.isReserved()) {
-            throw RULE.refused(text, "leading #", "names without one, it is reserved for the broker's own");
+            throw RULE.refused(text, "leading #", "names without this prefix, which is reserved for the broker");
         }
         return name;
     }

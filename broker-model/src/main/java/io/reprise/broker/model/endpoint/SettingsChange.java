@@ -58,7 +58,7 @@ final class SettingsChange {
                 ErrorCode.INVALID_PARAMETER,
                 attribute.name(),
                 current,
-                wanted + ", as " + RedeliveryView.ENABLED + " and " + RedeliveryView.COUNT + " say"));
+                wanted + ", as implied by " + RedeliveryView.ENABLED + " and " + RedeliveryView.COUNT));
         return values;
     }
 }

@@ -31,7 +31,7 @@ public record LiveRequest(
             throw new IllegalArgumentException("no filter");
         }
         if (conflation.isNegative()) {
-            throw new IllegalArgumentException("conflation " + conflation + ", allowed 0 and more");
+            throw new IllegalArgumentException("conflation " + conflation + ", allowed 0 or more");
         }
         if (bufferMessages < 1 || bufferBytes < 1) {
             throw new IllegalArgumentException("buffer of " + bufferMessages + " messages, " + bufferBytes + " B");

@@ -16,7 +16,7 @@ public sealed interface LiveStart {
     record History(int newest) implements LiveStart {
         public History {
             if (newest < 1) {
-                throw new IllegalArgumentException("history of " + newest + ", allowed 1 and more");
+                throw new IllegalArgumentException("history of " + newest + ", allowed 1 or more");
             }
         }
     }

@@ -12,7 +12,7 @@ public record SubjectPosition(long epoch, long seq) {
 
     public SubjectPosition {
         if (epoch < 0 || seq < 0) {
-            throw new IllegalArgumentException("epoch " + epoch + ", seq " + seq + ", allowed 0 and more");
+            throw new IllegalArgumentException("epoch " + epoch + ", seq " + seq + ", allowed 0 or more");
         }
     }
 }

@@ -76,10 +76,10 @@ public record Message(
             throw new IllegalArgumentException("qos " + qos + ", allowed 0-2");
         }
         if (ttlMillis < 0) {
-            throw new IllegalArgumentException("ttlMillis " + ttlMillis + ", allowed 0 and more");
+            throw new IllegalArgumentException("ttlMillis " + ttlMillis + ", allowed 0 or more");
         }
         if (deliveryTimeMillis < 0) {
-            throw new IllegalArgumentException("deliveryTimeMillis " + deliveryTimeMillis + ", allowed 0 and more");
+            throw new IllegalArgumentException("deliveryTimeMillis " + deliveryTimeMillis + ", allowed 0 or more");
         }
     }
 

@@ -21,7 +21,7 @@ public record PublisherStamp(
             throw new IllegalArgumentException("publisherId of " + publisherId.length() + " characters, allowed 1-100");
         }
         if (sequence < 0) {
-            throw new IllegalArgumentException("publisherSequence " + sequence + ", allowed 0 and more");
+            throw new IllegalArgumentException("publisherSequence " + sequence + ", allowed 0 or more");
         }
     }
 }

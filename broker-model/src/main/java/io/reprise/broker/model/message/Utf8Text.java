@@ -32,8 +32,8 @@ public final class Utf8Text {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER,
                     "text of " + text.length() + " characters",
-                    "half a surrogate pair at index " + first,
-                    "text that has a UTF-8 form");
+                    "unpaired surrogate at index " + first,
+                    "text that UTF-8 can encode");
         }
         return first + 1;
     }

@@ -50,7 +50,7 @@ public final class WireReader {
         long value = readVarLong();
         if (value >>> Integer.SIZE != 0) {
             throw new MalformedWireException(
-                    "varint " + Long.toUnsignedString(value) + " before " + position + ", at most 32 bits wanted");
+                    "varint " + Long.toUnsignedString(value) + " before " + position + ", expected at most 32 bits");
         }
         return (int) value;
     }
@@ -59,7 +59,7 @@ public final class WireReader {
     public int readCount() {
         int count = readVarInt();
         if (count < 0 || count > end - position) {
-            throw new MalformedWireException(Integer.toUnsignedString(count) + " items wanted at " + position + ", "
+            throw new MalformedWireException(Integer.toUnsignedString(count) + " items expected at " + position + ", "
                     + (end - position) + " bytes left");
         }
         return count;
@@ -68,7 +68,7 @@ public final class WireReader {
     /** Fails unless everything was read. */
     public void requireEnd() {
         if (hasMore()) {
-            throw new MalformedWireException((end - position) + " bytes more than wanted at " + position);
+            throw new MalformedWireException((end - position) + " unexpected trailing bytes at " + position);
         }
     }
 
@@ -118,7 +118,7 @@ public final class WireReader {
     private void need(int length) {
         if (length < 0 || end - position < length) {
             throw new MalformedWireException(
-                    length + " bytes wanted at " + position + ", " + (end - position) + " left");
+                    length + " bytes expected at " + position + ", " + (end - position) + " left");
         }
     }
 }

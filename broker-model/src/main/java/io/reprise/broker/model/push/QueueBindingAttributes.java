@@ -21,7 +21,9 @@ public final class QueueBindingAttributes {
     public static final Attribute<String> POST_REQUEST_TARGET = ALL.declare(
             "postRequestTarget",
             new AttributeType.Form(
-                    TARGET, "empty, or at most 255 characters: / and a path, with a query if need be, URL-encoded"),
+                    TARGET,
+                    "empty, or a URL-encoded path that starts with /, with an optional query, of at most 255 "
+                            + "characters"),
             "",
             "",
             "Path and query to which this queue's messages are posted; empty is /.");

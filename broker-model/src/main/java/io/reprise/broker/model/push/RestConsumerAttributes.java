@@ -29,7 +29,7 @@ public final class RestConsumerAttributes {
             ALL.declare("enabled", new AttributeType.Flag(), "", false, "Whether messages are posted to it.");
     public static final Attribute<String> REMOTE_HOST = ALL.declare(
             "remoteHost",
-            new AttributeType.Form(HOST, "a DNS name or an IP address of at most 253 characters; empty"),
+            new AttributeType.Form(HOST, "empty, or a DNS name or IP address of at most 253 characters"),
             "",
             "",
             "The target's host. It is checked against `reprise.web.push.allowedTargets` for each message.");
@@ -78,7 +78,7 @@ public final class RestConsumerAttributes {
             "authenticationHttpHeaderName",
             new AttributeType.Form(
                     HEADER_NAME,
-                    "a header's name of at most 50 characters that the request has no use for itself; empty"),
+                    "empty, or a header name of at most 50 characters that the broker does not set itself"),
             "",
             "",
             "The header, for `http-header`, for instance Authorization.");

@@ -4,12 +4,12 @@ package io.reprise.broker.model.replay;
 public enum ReplayFailure {
     /** None did. */
     NONE("n/a", "The replay did not fail."),
-    MESSAGE_UNAVAILABLE("REPLAY_MESSAGE_UNAVAILABLE", "The log was trimmed past where the replay was."),
-    MESSAGE_REJECTED("REPLAY_MESSAGE_REJECTED", "The endpoint did not take a message: its quota, or a message's size."),
-    LOG_MODIFIED("REPLAY_LOG_MODIFIED", "The replay log was altered so that messages left it, or deleted."),
-    CANCELLED("REPLAY_CANCELLED", "An administrator or another start cancelled it."),
+    MESSAGE_UNAVAILABLE("REPLAY_MESSAGE_UNAVAILABLE", "The log was trimmed past the replay's position."),
+    MESSAGE_REJECTED("REPLAY_MESSAGE_REJECTED", "A message exceeded the endpoint's quota or size limit."),
+    LOG_MODIFIED("REPLAY_LOG_MODIFIED", "The replay log was deleted, or a change removed messages from it."),
+    CANCELLED("REPLAY_CANCELLED", "An administrator or a new replay cancelled it."),
     TOPIC_MODIFIED("TOPIC_MODIFIED_ON_TOPIC_ENDPOINT", "The topic of the topic endpoint was changed."),
-    FAILED("REPLAY_FAILED", "A fault of the broker or a damaged log entry; the broker's log has the cause.");
+    FAILED("REPLAY_FAILED", "An internal error or a damaged log entry; see the server log.");
 
     private final String reason;
     private final String text;

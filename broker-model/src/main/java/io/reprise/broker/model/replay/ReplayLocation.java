@@ -10,7 +10,7 @@ public sealed interface ReplayLocation {
     String BEGINNING = "beginning";
 
     /** For people. */
-    String ALLOWED = BEGINNING + ", " + ReplayTime.ALLOWED + ", or rmid1:… for what follows that message";
+    String ALLOWED = BEGINNING + ", " + ReplayTime.ALLOWED + ", or rmid1:… to start after that message";
 
     /** All that the log holds. */
     record Beginning() implements ReplayLocation {

@@ -12,9 +12,8 @@ import java.util.regex.Pattern;
 /** A time as people write it who ask for a replay [spec 2.2]; a relative one becomes an instant only when it is used. Immutable. */
 public sealed interface ReplayTime {
     /** For people. */
-    String ALLOWED =
-            "whole unix seconds as 1735689600, a time with offset as 2026-11-30T10:00:00+01:00 or 2026-11-30T09:00:00Z,"
-                    + " or so long ago as -PT20M";
+    String ALLOWED = "whole Unix seconds (1735689600), a time with an offset (2026-11-30T10:00:00+01:00 or "
+            + "2026-11-30T09:00:00Z), or a negative duration (-PT20M)";
 
     Pattern UNIX_SECONDS = Pattern.compile("\\d{1,18}");
 

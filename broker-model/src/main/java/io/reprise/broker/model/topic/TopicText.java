@@ -57,7 +57,7 @@ final class TopicText {
             return 1;
         }
         if (Character.isSurrogate(c) && !inPair(text, i)) {
-            throw refused(what, text, "half a surrogate pair at index " + i, "text that has a UTF-8 form");
+            throw refused(what, text, "unpaired surrogate at index " + i, "text that UTF-8 can encode");
         }
         return c < 0x800 || Character.isSurrogate(c) ? 2 : 3;
     }

@@ -36,7 +36,7 @@ public record VpnName(String text) {
             throw refused(text, "contains " + shown, "none of * ? ' < > & ; / and NUL");
         }
         if (Character.MIN_SURROGATE <= c && c <= Character.MAX_SURROGATE) {
-            throw refused(text, "half a surrogate pair", "text that has a UTF-8 form");
+            throw refused(text, "unpaired surrogate", "text that UTF-8 can encode");
         }
     }
 

@@ -239,7 +239,7 @@ class EndpointSettingsTest {
         assertThatThrownBy(() -> QUEUE.with(Map.of("redeliveryEnabled", false, "maxRedeliveryCount", 3)))
                 .hasMessageContaining("maxRedeliveryCount = 3; allowed: 0 with redeliveryEnabled = false");
         assertThatThrownBy(() -> QUEUE.with(Map.of("maxRedelivery", 0, "redeliveryEnabled", false)))
-                .hasMessageContaining("maxRedelivery = 0; allowed: 1, as redeliveryEnabled and maxRedeliveryCount say");
+                .hasMessageContaining("maxRedelivery = 0; allowed: 1, as implied by redeliveryEnabled and maxRedeliveryCount");
     }
 
     @Test

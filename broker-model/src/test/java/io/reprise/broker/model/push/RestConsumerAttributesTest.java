@@ -46,7 +46,7 @@ class RestConsumerAttributesTest {
     void refusesWhatIsNoHost(String host) {
         assertThatThrownBy(() -> DEFAULTS.with(Map.of("remoteHost", host)))
                 .isInstanceOf(InvalidSettingsException.class)
-                .hasMessageContaining("a DNS name or an IP address");
+                .hasMessageContaining("a DNS name or IP address");
     }
 
     @ParameterizedTest
@@ -65,7 +65,7 @@ class RestConsumerAttributesTest {
     void refusesAHeaderThatTheRequestHasAUseFor(String header) {
         assertThatThrownBy(() -> DEFAULTS.with(Map.of("authenticationHttpHeaderName", header)))
                 .isInstanceOf(InvalidSettingsException.class)
-                .hasMessageContaining("a header's name");
+                .hasMessageContaining("a header name");
         assertThat(DEFAULTS.with(Map.of("authenticationHttpHeaderName", "X-Api-Key")))
                 .isNotEqualTo(DEFAULTS);
     }
@@ -98,6 +98,6 @@ class RestConsumerAttributesTest {
     void refusesATargetThatIsNoPath(String target) {
         assertThatThrownBy(() -> QueueBindingAttributes.ALL.defaults().with(Map.of("postRequestTarget", target)))
                 .isInstanceOf(InvalidSettingsException.class)
-                .hasMessageContaining("/ and a path");
+                .hasMessageContaining("a URL-encoded path");
     }
 }

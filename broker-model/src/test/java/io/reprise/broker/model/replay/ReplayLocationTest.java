@@ -101,6 +101,6 @@ class ReplayLocationTest {
         assertThatThrownBy(() -> ReplayTime.parse("toTime", text))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_PARAMETER))
-                .hasMessageStartingWith("toTime: '" + text + "'; allowed: whole unix seconds");
+                .hasMessageStartingWith("toTime: '" + text + "'; allowed: whole Unix seconds");
     }
 }

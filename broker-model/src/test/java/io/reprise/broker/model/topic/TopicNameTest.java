@@ -41,9 +41,9 @@ class TopicNameTest {
     @Test
     void refusesNulAndHalvesOfSurrogatePairs() {
         assertRefused("a\0b", "NUL at index 1", "no NUL");
-        assertRefused("a\ud83d", "half a surrogate pair", "UTF-8");
-        assertRefused("\ude00a", "half a surrogate pair", "UTF-8");
-        assertRefused("\ud83d\ud83d\ude00", "half a surrogate pair", "UTF-8");
+        assertRefused("a\ud83d", "unpaired surrogate", "UTF-8");
+        assertRefused("\ude00a", "unpaired surrogate", "UTF-8");
+        assertRefused("\ud83d\ud83d\ude00", "unpaired surrogate", "UTF-8");
     }
 
     @Test

@@ -25,6 +25,6 @@ public record Login(String username, String password) {
 
     @Override
     public String toString() {
-        return username.isEmpty() ? "nobody by name" : "user '" + username + "'";
+        return username.isEmpty() ? "no user" : "user '" + username + "'";
     }
 }

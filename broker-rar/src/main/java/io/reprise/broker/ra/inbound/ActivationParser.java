@@ -109,10 +109,10 @@ final class ActivationParser {
         Optional<String> user = given.text(USER);
         Optional<String> password = given.text(PASSWORD);
         if (user.isPresent() && password.isEmpty()) {
-            given.contradiction(PASSWORD, USER, "a user has a password");
+            given.contradiction(PASSWORD, USER, "a user requires a password");
         }
         if (user.isEmpty() && password.isPresent()) {
-            given.contradiction(USER, PASSWORD, "a password is a user's");
+            given.contradiction(USER, PASSWORD, "a password requires a user");
         }
         return user.isEmpty() ? Login.NONE : new Login(user.get(), password.orElse(""));
     }
@@ -183,13 +183,13 @@ final class ActivationParser {
                 || given.text(CONFLATE).isPresent();
         Optional<Boolean> direct = given.oneOf(TOPIC_DELIVERY, DIRECT);
         if (asked && direct.equals(Optional.of(false))) {
-            given.contradiction(TOPIC_DELIVERY, asked(), "it is a live subscriber's");
+            given.contradiction(TOPIC_DELIVERY, asked(), "it applies only to live subscribers");
         }
         boolean snapshot = given.flag(SNAPSHOT, true);
         int history = given.number(HISTORY, 0, Integer.MAX_VALUE, 0);
         Duration conflation = given.duration(CONFLATE, Duration.ofMillis(1)).orElse(Duration.ZERO);
         if (history > 0 && !snapshot) {
-            given.contradiction(SNAPSHOT, HISTORY, "a subject without history has its snapshot for it");
+            given.contradiction(SNAPSHOT, HISTORY, "history falls back to the snapshot");
         }
         if (!asked && !direct.orElse(false)) {
             return Optional.empty();
@@ -216,10 +216,10 @@ final class ActivationParser {
         Optional<ReplayLocation> location = given.parsed(REPLAY_FROM, ActivationParser::location);
         Optional<String> id = given.parsed(REPLAY_ID, ActivationParser::replayId);
         if (from.isPresent() && given.text(REPLAY_ID).isEmpty()) {
-            given.contradiction(REPLAY_FROM, REPLAY_ID, "a replay has a name, by which it is done once only");
+            given.contradiction(REPLAY_FROM, REPLAY_ID, "a replay needs an id so that it runs only once");
         }
         if (from.isEmpty() && id.isPresent()) {
-            given.contradiction(REPLAY_ID, REPLAY_FROM, "it names a replay, and none is wanted");
+            given.contradiction(REPLAY_ID, REPLAY_FROM, "no replay is requested");
         }
         return from.flatMap(text -> location.flatMap(found -> id.map(name -> new ReplayWish(text, found, name))));
     }
@@ -256,7 +256,8 @@ final class ActivationParser {
         Duration interval =
                 given.duration(FAILURE_PAUSE_INTERVAL, Duration.ofMillis(1)).orElse(Duration.ZERO);
         if (failures == 0 && !interval.isZero()) {
-            given.contradiction(FAILURE_PAUSE_INTERVAL, MAX_SEQUENTIAL_DELIVERY_FAILURES, "it is never paused");
+            given.contradiction(
+                    FAILURE_PAUSE_INTERVAL, MAX_SEQUENTIAL_DELIVERY_FAILURES, "pausing after failures is not enabled");
         }
         return new ActivationSettings.Pause(failures, interval);
     }

@@ -26,7 +26,7 @@ public enum ActivationProperty {
     DESTINATION_TYPE(
             "destinationType",
             "`jakarta.jms.Queue`, `jakarta.jms.Topic`, `javax.jms.Queue`, `javax.jms.Topic`, `Queue`, `Topic`",
-            "what the bound object is, else a queue",
+            "the type of the bound object, otherwise a queue",
             "The kind of destination."),
     ACKNOWLEDGE_MODE(
             "acknowledgeMode",
@@ -59,17 +59,21 @@ public enum ActivationProperty {
     MAX_SESSION(
             "maxSession",
             "1–10000",
-            "15, at most 4 for each processor; of a live subscriber 1",
+            "15, but at most 4 per processor; 1 for a live subscriber",
             "How many messages are delivered in parallel.",
             "maxSessions",
             "endpointPoolMaxSize"),
     SETUP_ATTEMPTS(
             "setupAttempts",
-            "-1 and more; -1 is for ever",
+            "-1 or more; -1 means no limit",
             "-1",
             "Number of attempts to find a missing destination.",
             "reconnectAttempts"),
-    SETUP_INTERVAL("setupInterval", "milliseconds, or ISO 8601 as `PT5S`", "2000", "Interval between those attempts."),
+    SETUP_INTERVAL(
+            "setupInterval",
+            "milliseconds, or an ISO 8601 duration such as `PT5S`",
+            "2000",
+            "Interval between those attempts."),
     USER(
             "user",
             "a user of the server's application security domain, with `password`",
@@ -114,7 +118,7 @@ public enum ActivationProperty {
             "Sets `deadMsgQueue` of the bean's queue or durable subscription. Changing it requires the rights of the endpoint's owner."),
     TRANSACTION_TIMEOUT(
             "transactionTimeout",
-            "seconds, or ISO 8601 as `PT30S`; 0 is the server's default",
+            "seconds, or an ISO 8601 duration such as `PT30S`; 0 is the server's default",
             "0",
             "The timeout of a delivery's transaction."),
     STOP_TIMEOUT(
@@ -151,7 +155,7 @@ public enum ActivationProperty {
                     + " two messages. 0 disables pausing."),
     FAILURE_PAUSE_INTERVAL(
             "failurePauseInterval",
-            "milliseconds, or ISO 8601 as `PT5M`; 0 is for ever",
+            "milliseconds, or an ISO 8601 duration such as `PT5M`; 0 means no limit",
             "0",
             "Time after which a bean that was paused by failures resumes."),
 
@@ -187,7 +191,7 @@ public enum ActivationProperty {
                     + "instead of the snapshot."),
     CONFLATE(
             LiveWish.CONFLATE,
-            "milliseconds, or ISO 8601 as `PT0.5S`; 0 is not at all",
+            "milliseconds, or an ISO 8601 duration such as `PT0.5S`; 0 disables it",
             "0",
             "A live subscriber gets at most the newest message of each subject in each such interval."),
     PARTITION_COUNT("partitionCount", Support.NOT_BUILT),

@@ -128,8 +128,8 @@ public final class DestinationResolver {
         }
         Named named = named(bound, wanted.name());
         if (wanted.kind() != null && wanted.kind() != named.kind()) {
-            throw new InvalidPropertyException("destinationType: a "
-                    + wanted.kind().text() + " is wanted, but '" + wanted.name() + "' is bound to " + bound);
+            throw new InvalidPropertyException("destinationType: expected a "
+                    + wanted.kind().text() + ", but '" + wanted.name() + "' is bound to " + bound);
         }
         return named;
     }
@@ -158,7 +158,7 @@ public final class DestinationResolver {
                 return new Named(topic.getTopicName(), EndpointKind.TOPIC_ENDPOINT, origin);
             }
         } catch (JMSException e) {
-            throw new InvalidPropertyException("destination = '" + jndiName + "': it does not tell its name", e);
+            throw new InvalidPropertyException("destination = '" + jndiName + "': its name cannot be read", e);
         }
         throw new InvalidPropertyException("destination = '" + jndiName + "': bound to a "
                 + bound.getClass().getName() + ", allowed: a jakarta.jms.Queue or Topic");
@@ -216,9 +216,8 @@ public final class DestinationResolver {
         boolean durable = settings.subscription().durable();
         if (settings.flow().live().isPresent()) {
             if (durable) {
-                throw new InvalidPropertyException(
-                        LiveWish.TOPIC_DELIVERY
-                                + ": contradicts subscriptionDurability = 'Durable': a live subscriber has no subscription that lasts");
+                throw new InvalidPropertyException(LiveWish.TOPIC_DELIVERY
+                        + ": contradicts subscriptionDurability = 'Durable': a live subscriber cannot be durable");
             }
             return Source.LIVE;
         }

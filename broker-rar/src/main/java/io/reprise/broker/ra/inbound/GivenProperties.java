@@ -111,7 +111,7 @@ final class GivenProperties {
         return parsed(property, value -> {
             T read = attribute.required(EndpointKind.QUEUE).read(json(value.toLowerCase(Locale.ROOT)));
             if (read == null) {
-                throw new IllegalArgumentException("none of the allowed");
+                throw new IllegalArgumentException("not an allowed value");
             }
             return read;
         });
@@ -172,13 +172,13 @@ final class GivenProperties {
                             + property.aliases());
         }
         if (!name.equals(property.key())) {
-            remarks.add(name + " is taken for " + property.key());
+            remarks.add(name + " is interpreted as " + property.key());
         }
     }
 
     private void judge(ActivationProperty property, String value) {
         switch (property.support()) {
-            case LEGACY -> remarks.add(property.key() + " = '" + shown(property, value) + "' has no meaning here");
+            case LEGACY -> remarks.add(property.key() + " = '" + shown(property, value) + "' has no effect on Reprise");
             case NOT_BUILT -> {
                 if (!value.equalsIgnoreCase(property.defaultText())) {
                     problem(

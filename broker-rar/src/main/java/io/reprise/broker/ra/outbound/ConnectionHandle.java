@@ -177,8 +177,9 @@ final class ConnectionHandle implements XAQueueConnection, XATopicConnection {
 
     @Override
     public void setClientID(String clientId) throws JMSException {
-        throw new InvalidClientIDException("Connection.setClientID: not allowed to applications in a container; "
-                + "the connection factory has one configured");
+        throw new InvalidClientIDException(
+                "Connection.setClientID: not allowed in a container; configure the client id on the "
+                        + "connection factory");
     }
 
     @Override
@@ -237,8 +238,7 @@ final class ConnectionHandle implements XAQueueConnection, XATopicConnection {
     private synchronized SessionHandle open(int sessionMode, Domain domain) throws JMSException {
         requireOpen();
         if (held.openSession() != null) {
-            throw new IllegalStateException(
-                    "a connection of an application in a container has one session at a time; close the other first");
+            throw new IllegalStateException("a managed connection has one session at a time; close the other first");
         }
         PooledSession made = source.allocate(login);
         made.open(new PooledSession.Options(source.mode().sessionMode(sessionMode), domain, held.temporaries));

@@ -34,7 +34,7 @@ final class ConnectionParticipant implements BranchParticipant {
             return;
         }
         if (joined != null) {
-            throw new IllegalStateException("the connection is in another branch");
+            throw new IllegalStateException("the connection is enlisted in another XA transaction");
         }
         if (seat != null) {
             seat.join(branch.unit());

@@ -16,6 +16,6 @@ final class Forbidden {
     }
 
     private static String text(String what) {
-        return what + ": not allowed to applications in a container; a message-driven bean listens";
+        return what + ": not allowed in a container; use a message-driven bean";
     }
 }

@@ -81,7 +81,7 @@ final class RepriseManagedConnection implements ManagedConnection {
     @Override
     public void associateConnection(Object handle) throws ResourceException {
         if (!(handle instanceof PooledSession ours)) {
-            throw new ResourceAdapterInternalException("no handle of this adapter: " + handle);
+            throw new ResourceAdapterInternalException("not a connection handle of this adapter: " + handle);
         }
         ours.detach();
         attach(ours);

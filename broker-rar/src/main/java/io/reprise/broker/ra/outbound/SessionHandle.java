@@ -115,7 +115,7 @@ final class SessionHandle implements QueueSession, TopicSession, XAQueueSession,
     private RepriseManagedConnection notInTransaction(String what) throws JMSException {
         RepriseManagedConnection owner = connection();
         if (owner.isInTransaction()) {
-            throw new IllegalStateException(what + ": the session is in a transaction of the container");
+            throw new IllegalStateException(what + ": the session is enlisted in a JTA transaction");
         }
         return owner;
     }
@@ -133,7 +133,7 @@ final class SessionHandle implements QueueSession, TopicSession, XAQueueSession,
     /** For containers of applications with listeners of their own kind; not these [JMS 3.1 §12.2]. */
     @Override
     public void run() {
-        throw new java.lang.IllegalStateException("Session.run is not for applications in a container");
+        throw new java.lang.IllegalStateException("Session.run is not allowed in a container");
     }
 
     @Override

@@ -54,7 +54,10 @@ public final class VpnXaResource implements XAResource {
         try {
             requireParticipant().leave();
         } catch (RuntimeException e) {
-            throw XaFailure.of(XAException.XAER_RMERR, "branch " + BranchName.of(access.name(), xid) + " not left", e);
+            throw XaFailure.of(
+                    XAException.XAER_RMERR,
+                    "cannot end the association with branch " + BranchName.of(access.name(), xid),
+                    e);
         }
         Branch branch = find(xid);
         if (branch != null && (flags & TMFAIL) != 0) {
@@ -185,13 +188,13 @@ public final class VpnXaResource implements XAResource {
                 throw failure(XAException.XAER_PROTO, xid, "is " + branch.state());
             }
         } catch (RuntimeException e) {
-            throw XaFailure.of(XAException.XAER_RMERR, "branch " + branch.id() + " not joined", e);
+            throw XaFailure.of(XAException.XAER_RMERR, "cannot join branch " + branch.id(), e);
         }
     }
 
     private BranchParticipant requireParticipant() throws XAException {
         if (participant == null) {
-            throw XaFailure.of(XAException.XAER_PROTO, "a resource for recovery takes part in no transaction");
+            throw XaFailure.of(XAException.XAER_PROTO, "a recovery resource cannot be enlisted in a transaction");
         }
         return participant;
     }

@@ -86,9 +86,9 @@ class ActivationPropertiesTest {
 
     @Test
     void aUserWithoutPasswordAndAPasswordWithoutUserAreRefused() {
-        assertThatThrownBy(() -> parse(Map.of("user", "shop"))).hasMessageContaining("a user has a password");
+        assertThatThrownBy(() -> parse(Map.of("user", "shop"))).hasMessageContaining("a user requires a password");
         assertThatThrownBy(() -> parse(Map.of("password", "secret")))
-                .hasMessageContaining("a password is a user's")
+                .hasMessageContaining("a password requires a user")
                 .message()
                 .doesNotContain("secret");
     }
@@ -213,7 +213,7 @@ class ActivationPropertiesTest {
     void aReplayFromNowhereIsNamedWithWhatIsAllowed(String from) {
         assertThatThrownBy(() -> parse(Map.of("replayFrom", from, "replayId", "x")))
                 .isInstanceOf(InvalidPropertyException.class)
-                .hasMessageContaining("replayFrom = '" + from + "': allowed: beginning, whole unix seconds")
+                .hasMessageContaining("replayFrom = '" + from + "': allowed: beginning, whole Unix seconds")
                 .hasMessageContaining("-PT20M")
                 .hasMessageContaining("rmid1:");
     }
@@ -296,7 +296,8 @@ class ActivationPropertiesTest {
 
     @Test
     void oldNamesWithoutMeaningAreRemarkedUpon() throws Exception {
-        assertThat(parse(Map.of("minSession", "1")).remarks()).containsExactly("minSession = '1' has no meaning here");
+        assertThat(parse(Map.of("minSession", "1")).remarks())
+                .containsExactly("minSession = '1' has no effect on Reprise");
     }
 
     @ParameterizedTest

@@ -120,7 +120,7 @@ final class DestinationOptionsTest extends ClientFixture {
                 "orders?replayFrom=beginning&replayId=x&prefetch=5       | unknown option 'prefetch'",
                 "orders?replayFrom=beginning&replayId=x&                 | unknown option ''",
                 "orders?replayFrom=beginning&replayId=x&replayId=y       | replayId is given twice",
-                "orders?replayFrom=yesterday&replayId=x                  | replayFrom: 'yesterday'; allowed: beginning, whole unix",
+                "orders?replayFrom=yesterday&replayId=x                  | replayFrom: 'yesterday'; allowed: beginning, whole Unix",
                 "orders?replayFrom=%zz&replayId=x                        | '%zz'; allowed: percent-encoded",
                 "orders?replayFrom=beginning&replayId=                   | replayId: ''; allowed: 1–200 characters"
             })

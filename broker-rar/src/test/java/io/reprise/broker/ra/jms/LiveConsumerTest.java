@@ -77,7 +77,7 @@ final class LiveConsumerTest extends ClientFixture {
                 "conflate=-5 | conflate='-5'",
                 "snapshot=yes | snapshot='yes'; allowed: true, false",
                 "topicDelivery=live | topicDelivery='live'; allowed: guaranteed, direct",
-                "topicDelivery=guaranteed&history=2 | topicDelivery=guaranteed with others",
+                "topicDelivery=guaranteed&history=2 | topicDelivery=guaranteed with options",
                 "epoch=1 | seq is missing",
                 "seq=1 | epoch is missing",
                 "epoch=1&seq=1&history=2 | history with epoch",

@@ -65,7 +65,7 @@ final class SendingTest extends ClientFixture {
     void textThatWouldArriveChangedIsRefused() throws JMSException {
         assertThatThrownBy(() -> producer.send(session.createTextMessage("a\ud83d")))
                 .isInstanceOf(JMSException.class)
-                .hasMessageContaining("half a surrogate pair at index 1");
+                .hasMessageContaining("unpaired surrogate at index 1");
         producer.send(session.createTextMessage("a\ud83d\ude00"));
 
         assertThat(waiting()).isEqualTo("a\ud83d\ude00:0");

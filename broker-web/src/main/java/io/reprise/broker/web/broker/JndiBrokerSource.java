@@ -21,7 +21,7 @@ public final class JndiBrokerSource implements BrokerSource {
             return locator.broker();
         } catch (NamingException | EJBException absent) {
             throw new BrokerException(
-                    ErrorCode.VPN_DOWN, "the broker is not running in this server; its log says why", absent);
+                    ErrorCode.VPN_DOWN, "the broker is not running in this server; see the server log", absent);
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** What an attribute of an event may be [CloudEvents 1.0.2 §3]. Stateless. */
 final class AttributeRule {
-    static final String NAMES = "names of a–z and 0–9, none of them data";
+    static final String NAMES = "names of a–z and 0–9, except 'data'";
 
     private static final Pattern NAME = Pattern.compile("[a-z0-9]{1,100}");
     private static final Pattern TIME =
@@ -36,7 +36,9 @@ final class AttributeRule {
             case "source" -> unless(!value.isEmpty() && isUri(value, false), "a URI-reference that is not empty");
             case "dataschema" -> unless(isUri(value, true), "an absolute URI");
             case "time" ->
-                unless(isTime(value), "a time as 2026-11-30T10:00:00Z [RFC 3339], at most 9 digits of fraction");
+                unless(
+                        isTime(value),
+                        "an RFC 3339 time such as 2026-11-30T10:00:00Z, with at most 9 fractional digits");
             default -> Optional.empty();
         };
     }

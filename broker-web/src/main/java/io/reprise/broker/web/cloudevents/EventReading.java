@@ -50,7 +50,7 @@ final class EventReading {
             if (!attributes.containsKey(name)) {
                 problems.add(
                         ErrorCode.MISSING_PARAMETER,
-                        label.apply(name) + " is missing; an event has " + CloudEvent.REQUIRED);
+                        label.apply(name) + " is missing; an event requires " + CloudEvent.REQUIRED);
             }
         }
         return new CloudEvent(attributes);

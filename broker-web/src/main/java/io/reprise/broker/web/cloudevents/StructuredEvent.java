@@ -65,8 +65,7 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
         }
         String text = text(value);
         if (text == null) {
-            event.problems()
-                    .refuse(event.label(name), value.toString(), "text, true, false, a whole number of 32 bits");
+            event.problems().refuse(event.label(name), value.toString(), "a string, a boolean or a 32-bit integer");
         } else {
             event.add(name, text);
         }

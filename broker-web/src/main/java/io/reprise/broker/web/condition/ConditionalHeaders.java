@@ -41,10 +41,7 @@ public final class ConditionalHeaders implements ContainerRequestFilter {
                 .isAnnotationPresent(Conditional.class)) {
             problems.check(() -> EntityTags.parse(header, lines));
         } else {
-            problems.refuse(
-                    "header " + header,
-                    String.join(", ", lines),
-                    "none, as this operation has no version to hold it against");
+            problems.refuse("header " + header, String.join(", ", lines), "none, because this operation has no ETag");
         }
     }
 }

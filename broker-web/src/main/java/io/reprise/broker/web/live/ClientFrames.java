@@ -60,7 +60,9 @@ final class ClientFrames {
         Optional<Long> seq = fields.number("seq", Long.MAX_VALUE);
         if (fields.has("epoch") != fields.has("seq")) {
             fields.problems()
-                    .add(ErrorCode.MISSING_PARAMETER, "fields epoch and seq: one of them; allowed: both or neither");
+                    .add(
+                            ErrorCode.MISSING_PARAMETER,
+                            "fields epoch and seq: only one is given; allowed: both or neither");
         }
         return epoch.flatMap(e -> seq.map(s -> new SubjectPosition(e, s)));
     }
@@ -102,13 +104,13 @@ final class ClientFrames {
 
     private static byte[] bytes(String content, boolean binary) {
         if (content.isEmpty()) {
-            throw BrokerException.refused(ErrorCode.INVALID_PARAMETER, "field content", "empty", "1 byte and more");
+            throw BrokerException.refused(ErrorCode.INVALID_PARAMETER, "field content", "empty", "at least 1 byte");
         }
         try {
             return binary ? Base64.getDecoder().decode(content) : content.getBytes(StandardCharsets.UTF_8);
         } catch (IllegalArgumentException noBase64) {
             throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER, "field content", "is no Base64", "Base64, as encoding says");
+                    ErrorCode.INVALID_PARAMETER, "field content", "is not Base64", "Base64, as declared by encoding");
         }
     }
 }

@@ -81,7 +81,7 @@ public final class ProduceResource extends EngineResource {
                     ErrorCode.INVALID_PARAMETER,
                     "the content",
                     "empty",
-                    "1 byte and more; DELETE /rest/snapshot deletes");
+                    "at least 1 byte; use DELETE /rest/snapshot to delete a snapshot");
         }
         return message;
     }

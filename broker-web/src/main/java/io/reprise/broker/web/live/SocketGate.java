@@ -45,7 +45,10 @@ final class SocketGate extends HttpFilter {
         if (!"websocket".equalsIgnoreCase(request.getHeader("Upgrade"))) {
             response.setHeader("Upgrade", "websocket");
             ServletAnswers.problem(
-                    response, ErrorCode.INVALID_PARAMETER, UPGRADE_REQUIRED, "this path takes WebSockets only");
+                    response,
+                    ErrorCode.INVALID_PARAMETER,
+                    UPGRADE_REQUIRED,
+                    "this path accepts only WebSocket connections");
             return;
         }
         chain.doFilter(new FromClient(request, new SocketUser(Callers.of(request))), response);

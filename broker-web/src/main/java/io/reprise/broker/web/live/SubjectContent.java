@@ -25,7 +25,7 @@ final class SubjectContent {
         if (bytes > MAX_BYTES) {
             throw BrokerException.refused(
                     ErrorCode.MESSAGE_TOO_BIG,
-                    "the messages of one answer",
+                    "the messages of one response",
                     "more than " + MAX_BYTES + " bytes",
                     "fewer (history=), or a stream (/rest/subscribe)");
         }

@@ -122,7 +122,8 @@ final class SubjectQuery {
         Optional<Long> seq = number("seq", Long.MAX_VALUE);
         if ((given.get("epoch") == null) != (given.get("seq") == null)) {
             problems.add(
-                    ErrorCode.MISSING_PARAMETER, "parameters epoch and seq: one of them; allowed: both or neither");
+                    ErrorCode.MISSING_PARAMETER,
+                    "parameters epoch and seq: only one is given; allowed: both or neither");
         }
         return epoch.flatMap(e -> seq.map(s -> new SubjectPosition(e, s)));
     }

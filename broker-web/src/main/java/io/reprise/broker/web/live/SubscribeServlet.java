@@ -69,7 +69,7 @@ final class SubscribeServlet extends HttpServlet {
         if (!Callers.isClient(request)) {
             throw new BrokerException(
                     ErrorCode.ACCESS_DENIED,
-                    request.getMethod() + " " + request.getRequestURI() + ": the user lacks the role for this");
+                    request.getMethod() + " " + request.getRequestURI() + ": the user lacks the required role");
         }
     }
 

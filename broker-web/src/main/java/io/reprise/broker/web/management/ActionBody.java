@@ -24,7 +24,7 @@ public final class ActionBody {
      */
     public static String readSelector(SempCall call, InputStream json) {
         BodyFields fields = BodyFields.read(call.uri(), json, Set.of(SELECTOR));
-        String selector = fields.text(SELECTOR, "a condition as text, or absent for all messages")
+        String selector = fields.text(SELECTOR, "a message selector, or absent for all messages")
                 .orElse("");
         fields.problems().throwIfAny();
         return selector;

@@ -63,7 +63,8 @@ public final class NotBuilt {
     private static BrokerException refusal(String object) {
         return new BrokerException(
                 ErrorCode.NOT_SUPPORTED,
-                object
-                        + " is not supported in this version; allowed: queues, topicEndpoints, replayLogs, aclProfiles, clientUsernames, restDeliveryPoints and what they have, activations, alarms");
+                object + " is not supported in this version; allowed: queues, topicEndpoints, replayLogs, "
+                        + "aclProfiles, clientUsernames, restDeliveryPoints and their nested collections, "
+                        + "activations, alarms");
     }
 }

@@ -52,7 +52,7 @@ sealed interface MessageContent {
             problems.refuse(
                     "header " + BinaryEvent.HEADER_PREFIX + name,
                     "'" + value + "'",
-                    "what the event itself has: " + (inside == null ? "nothing" : "'" + inside + "'"));
+                    "the event's own value: " + (inside == null ? "nothing" : "'" + inside + "'"));
         }
     }
 

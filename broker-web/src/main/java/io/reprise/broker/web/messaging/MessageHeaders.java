@@ -149,11 +149,13 @@ final class MessageHeaders {
         if (publisherId != null && publisherSequence == null) {
             problems.add(
                     ErrorCode.MISSING_PARAMETER,
-                    "header Reprise-Publisher-Sequence is missing or wrong; it goes with Reprise-Publisher-Id");
+                    "header Reprise-Publisher-Sequence is missing or invalid; it is required with "
+                            + "Reprise-Publisher-Id");
         } else if (publisherId == null && publisherSequence != null) {
             problems.add(
                     ErrorCode.MISSING_PARAMETER,
-                    "header Reprise-Publisher-Id is missing or wrong; it goes with Reprise-Publisher-Sequence");
+                    "header Reprise-Publisher-Id is missing or invalid; it is required with "
+                            + "Reprise-Publisher-Sequence");
         }
     }
 

@@ -98,7 +98,7 @@ final class HttpPoster implements AutoCloseable {
             throws HttpException, IOException {
         if (scope.clientContext.getAttribute(EXCHANGE) instanceof Exchange exchange
                 && !exchange.begin(scope.execRuntime)) {
-            throw new InterruptedIOException("broken off before it was sent");
+            throw new InterruptedIOException("aborted before it was sent");
         }
         chain.proceed(request, body, scope, callback);
     }
@@ -191,10 +191,11 @@ final class HttpPoster implements AutoCloseable {
 
         private void end(@Nullable Exception cause) {
             if (begun() != null) {
-                ended.accept(new PostOutcome.Failed(cause == null ? "no answer in time" : "no answer: " + text(cause)));
+                ended.accept(
+                        new PostOutcome.Failed(cause == null ? "the response timed out" : "no answer: " + text(cause)));
             } else {
                 ended.accept(new PostOutcome.Unreached(
-                        cause == null ? "no connection in time" : "no connection: " + text(cause)));
+                        cause == null ? "the connection timed out" : "no connection: " + text(cause)));
             }
         }
 

@@ -163,7 +163,7 @@ final class MessageRequest {
                 && VALUE.matcher(value).matches()) {
             headers.add(Map.entry(name, value));
         } else {
-            omitted.add(NAME.matcher(name).matches() ? name : "a property whose name is no header's");
+            omitted.add(NAME.matcher(name).matches() ? name : "a property name is not a valid header name");
         }
     }
 }

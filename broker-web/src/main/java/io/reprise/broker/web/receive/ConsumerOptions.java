@@ -41,7 +41,7 @@ record ConsumerOptions(
         BodyFields fields = BodyFields.read(uri, json, names(kind));
         ConsumerOptions options = new ConsumerOptions(
                 fields.text(CLIENT_NAME, "text").orElse(""),
-                fields.text(SELECTOR, "a condition as text, or absent for all messages")
+                fields.text(SELECTOR, "a message selector, or absent for all messages")
                         .orElse(""),
                 value(fields, kind, EndpointAttributes.PREFETCH).orElse(Prefetch.INHERIT),
                 new RedeliveryOverride(

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** The fields of a request's JSON body. */
 public final class BodyFields extends JsonFields {
     /** For people. */
-    public static final String MESSAGE_ID = "a message's id, as rmid1:00000-00000000000-00000000-00000001";
+    public static final String MESSAGE_ID = "a message id such as rmid1:00000-00000000000-00000000-00000001";
 
     private BodyFields(Map<String, @Nullable Object> given, Problems problems) {
         super(given, problems, "");
@@ -76,7 +76,7 @@ public final class BodyFields extends JsonFields {
 
     /** A list of texts; empty if it is absent. */
     public List<String> texts(String name) {
-        return read(name, "a list of texts", BodyFields::textsOrNull).orElse(List.of());
+        return read(name, "a list of strings", BodyFields::textsOrNull).orElse(List.of());
     }
 
     /** The value of an attribute that the field is called like. */

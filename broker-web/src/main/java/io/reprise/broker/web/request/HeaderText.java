@@ -20,7 +20,7 @@ public final class HeaderText {
                     .decode(ByteBuffer.wrap(bytes))
                     .toString());
         } catch (CharacterCodingException otherEncoding) {
-            problems.refuse("header " + name, "bytes that are no UTF-8", "UTF-8");
+            problems.refuse("header " + name, "bytes that are not UTF-8", "UTF-8");
             return Optional.empty();
         }
     }

@@ -40,8 +40,9 @@ public record PayloadType(
         if (type != null && isEvent(type)) {
             problems.add(
                     ErrorCode.NOT_SUPPORTED,
-                    HEADER + ": " + type + " is not supported; allowed: a payload's own type; of events "
-                            + "application/cloudevents+json in UTF-8, one at a time, at /rest/v1");
+                    HEADER + ": " + type
+                            + " is not supported; allowed: the payload's media type, or application/cloudevents+json in"
+                            + " UTF-8 for a single event at /rest/v1");
             return new PayloadType(null, null);
         }
         return of(HEADER, type, problems);
@@ -185,7 +186,7 @@ public record PayloadType(
             return bytes;
         } catch (IOException brokenOff) {
             throw BrokerException.refused(
-                    ErrorCode.PARSE_ERROR, "the request's body", "it broke off", "a body as long as declared");
+                    ErrorCode.PARSE_ERROR, "the request's body", "it broke off", "a body that matches Content-Length");
         }
     }
 
@@ -197,7 +198,7 @@ public record PayloadType(
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER,
                     "the content",
-                    "bytes that are no " + charset.name(),
+                    "bytes that are not " + charset.name(),
                     "text in the charset that Content-Type names, UTF-8 if none; or application/octet-stream");
         }
     }

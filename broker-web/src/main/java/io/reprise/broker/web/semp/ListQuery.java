@@ -88,7 +88,7 @@ public final class ListQuery {
     private static String readCursor(@Nullable String text, Problems problems) {
         String name = text == null || text.isEmpty() ? "" : Cursor.read(text);
         if (name == null) {
-            problems.refuse("parameter cursor", "'" + text + "'", "one that an answer gave under meta.paging");
+            problems.refuse("parameter cursor", "'" + text + "'", "a cursor from meta.paging of an earlier response");
             return "";
         }
         return name;

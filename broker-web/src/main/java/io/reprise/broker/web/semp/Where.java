@@ -80,7 +80,7 @@ final class Where {
             return false;
         }
         if (flag && !comparison.operator().endsWith("=")) {
-            problems.refuse(what, comparison.operator(), "== and != for a truth value");
+            problems.refuse(what, comparison.operator(), "== and != for a boolean");
             return false;
         }
         if (type == Long.class && number(comparison.operand()) == null) {

@@ -25,8 +25,8 @@ public final class AllowedTargets {
     public static final AllowedTargets NONE = new AllowedTargets(List.of());
 
     private static final String ALLOWED =
-            "hosts, addresses or ranges of addresses, each with a port or a range of ports if need be, separated by commas: "
-                    + "hooks.example.com:443, 10.1.0.0/16, [fd00::/8]:8000-8999";
+            "comma-separated hosts, addresses or CIDR ranges, each with an optional port or port "
+                    + "range: hooks.example.com:443, 10.1.0.0/16, [fd00::/8]:8000-8999";
     private static final Pattern ENTRY =
             Pattern.compile("(\\[[^\\[\\]]+]|[^:\\[\\]]+)(?::(\\d{1,5})(?:-(\\d{1,5}))?)?");
     private static final Pattern NAME_FORM = Pattern.compile("[a-z0-9_.-]*[a-z_][a-z0-9_.-]*");

@@ -183,7 +183,7 @@ class CloudEventTest {
             ce-source          | ``         | header ce-source: ''
             ce-type            | ``         | header ce-type: ''
             ce-subject         | ``         | header ce-subject: ''
-            ce-time            | yesterday  | header ce-time: 'yesterday'; allowed: a time as
+            ce-time            | yesterday  | header ce-time: 'yesterday'; allowed: an RFC 3339 time
             ce-time            | 2026-02-30T10:00:00Z | header ce-time
             ce-time            | 2026-11-30T10:00Z | header ce-time
             ce-dataschema      | schema     | header ce-dataschema: 'schema'; allowed: an absolute URI
@@ -229,7 +229,7 @@ class CloudEventTest {
             {'specversion':'1.0','id':'1','source':'/s'}  | missing-parameter | attribute type is missing
             {'specversion':'1.0','id':7,'source':'/s','type':'t','id':'8'} | parse-error | id
             {EVENT,'Mine':'x'}            | invalid-parameter | attribute Mine: 'x'; allowed: names of a–z and 0–9
-            {EVENT,'mine':{'a':1}}        | invalid-parameter | attribute mine: {"a":1}; allowed: text, true, false, a whole number
+            {EVENT,'mine':{'a':1}}        | invalid-parameter | attribute mine: {"a":1}; allowed: a string, a boolean
             {EVENT,'mine':1.5}            | invalid-parameter | attribute mine: 1.5
             {EVENT,'mine':3000000000}     | invalid-parameter | attribute mine: 3000000000
             {EVENT,'time':'now'}          | invalid-parameter | attribute time: 'now'
@@ -257,8 +257,8 @@ class CloudEventTest {
         Answer other = server.as("client").post(TOPIC, event, "Content-Type", STRUCTURED, "ce-id", "2");
         Answer more = server.as("client").post(TOPIC, event, "Content-Type", STRUCTURED, "ce-mine", "2");
 
-        assertRefused(other, "invalid-parameter", "header ce-id: '2'; allowed: what the event itself has: '1'");
-        assertRefused(more, "invalid-parameter", "what the event itself has: nothing");
+        assertRefused(other, "invalid-parameter", "header ce-id: '2'; allowed: the event's own value: '1'");
+        assertRefused(more, "invalid-parameter", "the event's own value: nothing");
     }
 
     private void assertRefused(Answer answer, String code, String detail) {

@@ -203,7 +203,7 @@ class PublishTest {
             Solace-User-Property-n        | -1; type=uint8         | invalid-parameter | 0–255
             Solace-User-Property-n        | yes; type=bool         | invalid-parameter | true, false
             Solace-User-Property-n        | x; type=null           | not-supported     | of type null
-            Content-Type                  | application/cloudevents-batch+json | not-supported | one at a time
+            Content-Type                  | application/cloudevents-batch+json | not-supported | a single event
             Content-Type                  | application/cloudevents+xml  | not-supported | cloudevents+json
             Content-Type                  | application/cloudevents+json; charset=latin1 | not-supported | in UTF-8
             Content-Type                  | json                   | invalid-parameter | malformed request

@@ -63,7 +63,7 @@ final class OpenApiDocument {
     private void put(String path, HttpMethod verb, Operation operation) {
         PathItem item = paths.computeIfAbsent("/" + path, none -> new PathItem());
         if (item.readOperationsMap().containsKey(verb)) {
-            throw new AssertionError(verb + " " + path + " is there twice");
+            throw new AssertionError(verb + " " + path + " is defined twice");
         }
         item.operation(verb, operation);
     }

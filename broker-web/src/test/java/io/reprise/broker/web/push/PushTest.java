@@ -139,7 +139,7 @@ class PushTest extends PushStage {
         passSeconds(1);
 
         eventually(() -> queue.events().contains("failed 1"));
-        assertThat(figures(CONSUMER).lastFailureReason()).isEqualTo("no answer in time");
+        assertThat(figures(CONSUMER).lastFailureReason()).isEqualTo("the response timed out");
     }
 
     @Test

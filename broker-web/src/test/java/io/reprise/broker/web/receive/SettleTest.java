@@ -183,7 +183,7 @@ class SettleTest {
     @CsvSource(delimiter = '|', textBlock = """
             {}                                | missing-parameter | tokens are missing
             {'accept':[]}                     | missing-parameter | tokens are missing
-            {'accept':'1'}                    | invalid-parameter | a list of texts
+            {'accept':'1'}                    | invalid-parameter | a list of strings
             {'accept':['1'],'reject':['1']}   | invalid-parameter | '1' twice
             {'accept':['1','1']}              | invalid-parameter | '1' twice
             {'accept':['1'],'keep':['2']}     | invalid-parameter | keep

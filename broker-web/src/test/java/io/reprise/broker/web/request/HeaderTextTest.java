@@ -19,6 +19,6 @@ class HeaderTextTest {
         Problems problems = new Problems();
 
         assertThat(HeaderText.decode("h", "Grü", problems)).isEmpty();
-        assertThatThrownBy(problems::throwIfAny).hasMessage("header h: bytes that are no UTF-8; allowed: UTF-8");
+        assertThatThrownBy(problems::throwIfAny).hasMessage("header h: bytes that are not UTF-8; allowed: UTF-8");
     }
 }

@@ -105,7 +105,7 @@ final class MariaDbBinaries {
         Process process = installation.start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.onExit().join().exitValue() != 0 || !Files.isDirectory(unfinished.resolve("mysql"))) {
-            throw new DatabaseFailure("A new database can't be made in " + dataFolder + ": " + said.strip());
+            throw new DatabaseFailure("A new database cannot be created in " + dataFolder + ": " + said.strip());
         }
         Files.move(unfinished, dataFolder);
     }

@@ -44,7 +44,7 @@ final class StartFailure {
             return folderInUse(settings.folder());
         }
         return "The data folder " + settings.folder() + " is broken or not usable: "
-                + firstError(output).orElse("MariaDB ended without a reason") + " (all of it in " + log + ")";
+                + firstError(output).orElse("MariaDB exited without reporting a cause") + " (see " + log + ")";
     }
 
     static String busyPort(int port) {

@@ -142,7 +142,7 @@ public final class ChildProcess {
 
     private void signal(String signal) {
         if (!trySignal(signal)) {
-            throw new IllegalStateException(name + " (process " + pid() + ") took no SIG" + signal);
+            throw new IllegalStateException(name + " (process " + pid() + ") could not be sent SIG" + signal);
         }
     }
 

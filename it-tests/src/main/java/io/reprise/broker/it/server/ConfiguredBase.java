@@ -78,8 +78,8 @@ public final class ConfiguredBase {
                 line -> false));
         if (!cli.ended(LIMIT) || cli.exitStatus() != 0) {
             cli.kill();
-            throw new ServerFailure("The server can't be configured: " + complaint(cli.lastLines()) + " (all of it in "
-                    + cli.log() + ")");
+            throw new ServerFailure(
+                    "The server can't be configured: " + complaint(cli.lastLines()) + " (see " + cli.log() + ")");
         }
         FileTree.delete(unfinished.resolve("log"));
         FileTree.delete(unfinished.resolve("configuration").resolve("standalone_xml_history"));
@@ -90,7 +90,7 @@ public final class ConfiguredBase {
         return output.stream()
                 .filter(line -> line.contains("failure-description") || line.contains("WFLYCTL"))
                 .findFirst()
-                .orElse(output.isEmpty() ? "jboss-cli said nothing" : output.get(output.size() - 1))
+                .orElse(output.isEmpty() ? "jboss-cli printed no output" : output.get(output.size() - 1))
                 .strip();
     }
 

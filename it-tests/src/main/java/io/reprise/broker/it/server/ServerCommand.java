@@ -48,7 +48,7 @@ final class ServerCommand {
                 .or(() -> output.stream()
                         .filter(line -> line.contains("Exception"))
                         .findFirst())
-                .orElse(output.isEmpty() ? "the server said nothing" : output.get(output.size() - 1))
+                .orElse(output.isEmpty() ? "the server printed no output" : output.get(output.size() - 1))
                 .strip();
     }
 }

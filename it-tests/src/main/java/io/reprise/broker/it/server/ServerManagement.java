@@ -100,7 +100,7 @@ public final class ServerManagement implements AutoCloseable {
             }
             return Operations.readResult(answer);
         } catch (IOException failure) {
-            throw new UncheckedIOException("The server's management doesn't answer", failure);
+            throw new UncheckedIOException("The server's management interface does not respond", failure);
         }
     }
 
@@ -126,7 +126,7 @@ public final class ServerManagement implements AutoCloseable {
                         + FailureText.oneLine(result.getFailureMessage()));
             }
         } catch (IOException failure) {
-            throw new UncheckedIOException("The server's management doesn't answer", failure);
+            throw new UncheckedIOException("The server's management interface does not respond", failure);
         }
     }
 }

@@ -25,7 +25,7 @@ record ServerPorts(int http, int management) {
             throw busy(http, "HTTP");
         }
         if (!FreePort.isFree(management)) {
-            throw busy(management, "the server's management");
+            throw busy(management, "the server's management interface");
         }
     }
 

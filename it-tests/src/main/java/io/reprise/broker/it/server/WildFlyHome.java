@@ -25,7 +25,7 @@ public record WildFlyHome(Path folder) {
     public static WildFlyHome fromBuild() {
         @Nullable String named = System.getProperty(PROPERTY);
         if (named == null || named.isBlank()) {
-            throw new ServerFailure("Which WildFly? Name its folder by -D" + PROPERTY + "=…");
+            throw new ServerFailure("WildFly's location is not set. Give its folder with -D" + PROPERTY + "=…");
         }
         return new WildFlyHome(Path.of(named));
     }

@@ -52,7 +52,7 @@ public final class WildFlyServer implements AutoCloseable {
             writeUsers(settings);
         } catch (IOException failure) {
             throw new ServerFailure(
-                    "The server's folder " + settings.baseDirectory() + " can't be laid out: " + failure, failure);
+                    "The server's folder " + settings.baseDirectory() + " cannot be prepared: " + failure, failure);
         }
         return new WildFlyServer(settings);
     }
@@ -158,7 +158,7 @@ public final class WildFlyServer implements AutoCloseable {
 
     private Boot start(boolean errorsAreFine) {
         if (isRunning()) {
-            throw new IllegalStateException("The server is running already, as process " + pid());
+            throw new IllegalStateException("The server is already running, as process " + pid());
         }
         boolean portsAreFixed = ports != null || settings.httpPort() != 0 && settings.managementPort() != 0;
         for (int tries = 1; ; tries++) {
@@ -190,8 +190,8 @@ public final class WildFlyServer implements AutoCloseable {
         }
         started.kill();
         String what = readiness == Readiness.ENDED
-                ? "The server ended while it booted: " + ServerCommand.firstError(started.lastLines())
-                : "The server's boot wasn't over after " + START_LIMIT.toSeconds() + " s";
+                ? "The server exited during start-up: " + ServerCommand.firstError(started.lastLines())
+                : "The server did not start within " + START_LIMIT.toSeconds() + " s";
         throw new ServerFailure(what + " (see " + log() + ")");
     }
 

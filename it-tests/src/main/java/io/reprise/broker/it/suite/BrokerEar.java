@@ -35,10 +35,11 @@ public final class BrokerEar {
         }
         Path file = Path.of(named).toAbsolutePath().normalize();
         if (!Files.isRegularFile(file)) {
-            throw new IllegalStateException("There is no " + file + ": build it by mvn package");
+            throw new IllegalStateException("There is no " + file + ": build it with mvn package");
         }
         if (!file.endsWith(NAME)) {
-            throw new IllegalStateException(file + " must be called " + NAME + ", since the adapter's name begins so");
+            throw new IllegalStateException(
+                    file + " must be called " + NAME + ", because that is part of the adapter's name");
         }
         return file;
     }

@@ -252,7 +252,7 @@ public final class RepriseClient {
     public long statistic(String queue, String name) {
         ModelNode figure = statistics(queue).get(name);
         if (figure == null) {
-            throw new IllegalStateException("The figures of queue " + queue + " have no " + name);
+            throw new IllegalStateException("The statistics of queue " + queue + " have no " + name);
         }
         return figure.asLong();
     }

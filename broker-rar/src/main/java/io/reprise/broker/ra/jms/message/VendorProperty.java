@@ -94,10 +94,7 @@ public enum VendorProperty {
         VendorProperty property = find(name);
         if (property == null) {
             throw BrokerException.refused(
-                    ErrorCode.NOT_SUPPORTED,
-                    "property " + name,
-                    value,
-                    "none of that name; this version has no such property");
+                    ErrorCode.NOT_SUPPORTED, "property " + name, value, "a supported property name");
         }
         property.checkValue(value);
     }
@@ -111,7 +108,7 @@ public enum VendorProperty {
         } else if (this == PUBLISHER_ID && (((String) value).isEmpty() || ((String) value).length() > 100)) {
             throw refused(((String) value).length() + " characters", "1–100 characters");
         } else if (this == PUBLISHER_SEQUENCE && ((Number) value).longValue() < 0) {
-            throw refused(value, "0 and more");
+            throw refused(value, "0 or more");
         }
     }
 

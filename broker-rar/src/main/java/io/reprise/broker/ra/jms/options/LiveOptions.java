@@ -65,7 +65,7 @@ final class LiveOptions {
         }
         if (given.keySet().stream().anyMatch(name -> NAMES.contains(name) && !name.equals(LiveWish.TOPIC_DELIVERY))) {
             throw refusal.apply(
-                    LiveWish.TOPIC_DELIVERY + "=" + mode + " with others that are a live subscriber's", "one of them");
+                    LiveWish.TOPIC_DELIVERY + "=" + mode + " with options for live subscribers", "one of them");
         }
         return false;
     }

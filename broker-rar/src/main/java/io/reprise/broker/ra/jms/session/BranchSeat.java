@@ -18,7 +18,7 @@ public final class BranchSeat implements ConnectionBranch {
     @Override
     public synchronized void join(WorkUnit unit) {
         if (joined != null) {
-            throw new IllegalStateException("the connection is in a branch already");
+            throw new IllegalStateException("the connection is already enlisted in an XA transaction");
         }
         joined = unit;
     }

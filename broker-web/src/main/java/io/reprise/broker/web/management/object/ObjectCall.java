@@ -61,7 +61,7 @@ public final class ObjectCall extends VpnCall {
                     ErrorCode.INVALID_PARAMETER,
                     kind().text() + " in the path",
                     "'" + name + "'",
-                    "its syntax, a comma and itself: " + SYNTAX_PREFIX + "<topic>");
+                    "the syntax and the topic, separated by a comma: " + SYNTAX_PREFIX + "<topic>");
         }
         return named(name.substring(SYNTAX_PREFIX.length()));
     }

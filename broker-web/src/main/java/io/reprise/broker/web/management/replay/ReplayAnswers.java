@@ -9,9 +9,9 @@ import java.util.Map;
 /** What a start of a replay, or a look at it beforehand, tells the caller (spec 5.1). Times are unix seconds. Stateless. */
 final class ReplayAnswers {
     private static final String FILTERED =
-            "The replay log holds only what its topic filter let in when it was published."
-                    + " Messages to other topics are not replayed, neither those that were on the endpoint;"
-                    + " removedNotLoggedMsgCount counts these.";
+            "The replay log holds only messages that matched its topic filter when they were "
+                    + "published. Other messages are not replayed, even if they are on the endpoint; "
+                    + "removedNotLoggedMsgCount counts those.";
 
     private ReplayAnswers() {}
 
