@@ -137,10 +137,6 @@ public final class CommitCounters {
         return lost.sum();
     }
 
-    /** Direct messages stored for at least one endpoint or the replay log. */
-    public long promoted() {
-        return promoted.sum();
-    }
 
     /** Direct messages that endpoints or the log attract, and that were not stored for want of room. */
     public long promotionDiscards() {

@@ -42,35 +42,6 @@ public record MessageSlot(
         boolean direct,
         @Nullable Alias alias) {
 
-    /** A guaranteed message as it was published to a queue, which may go to a dead message queue. */
-    public MessageSlot(
-            long msgId,
-            String topic,
-            int sizeBytes,
-            int priority,
-            boolean persistent,
-            boolean logged,
-            long spooledTimeMillis,
-            long senderExpirationMillis,
-            List<Placement> placements,
-            BodyLocation body) {
-        this(
-                msgId,
-                topic,
-                sizeBytes,
-                priority,
-                persistent,
-                logged,
-                spooledTimeMillis,
-                senderExpirationMillis,
-                SubjectPosition.NONE,
-                placements,
-                body,
-                true,
-                0,
-                false,
-                null);
-    }
 
     /** The same message elsewhere, as compaction moves it [LOG.md L16]. */
     public MessageSlot withBody(BodyLocation moved) {

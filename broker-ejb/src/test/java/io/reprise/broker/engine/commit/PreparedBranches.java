@@ -5,6 +5,7 @@ import io.reprise.broker.engine.log.Effect.BranchPrepared;
 import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.log.TestSlots;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.publish.BranchId;
 import java.util.List;
@@ -15,7 +16,7 @@ final class PreparedBranches {
 
     /** One that will log a message of so many bytes. */
     static void reserve(VpnState state, int sizeBytes) {
-        MessageSlot slot = new MessageSlot(0, "t", sizeBytes, 4, true, true, 0, 0, List.of(), BodyLocation.NOWHERE);
+        MessageSlot slot = TestSlots.published(0, "t", sizeBytes, 4, true, true, 0, 0, List.of(), BodyLocation.NOWHERE);
         BranchId branch = new BranchId(1, new byte[] {(byte) state.lastCommitNo()}, new byte[0]);
         PreparedWork work = new PreparedWork(List.of(), List.of(slot), List.of());
         state.apply(

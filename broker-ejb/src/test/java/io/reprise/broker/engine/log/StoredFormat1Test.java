@@ -53,7 +53,7 @@ class StoredFormat1Test {
                 0,
                 false,
                 null);
-        MessageSlot second = new MessageSlot(
+        MessageSlot second = TestSlots.published(
                 1_000_002,
                 "#P2P/QUE/ü",
                 10_000_000,
@@ -65,8 +65,8 @@ class StoredFormat1Test {
                 List.of(new Placement(2, 0, time)),
                 new BodyLocation(new UploadRef(7, 3), 100, 10_000_160, 1));
         MessageSlot unwanted =
-                new MessageSlot(1_000_003, "a", 1, 4, true, false, time, 0, List.of(), BodyLocation.NOWHERE);
-        MessageSlot prepared = new MessageSlot(
+                TestSlots.published(1_000_003, "a", 1, 4, true, false, time, 0, List.of(), BodyLocation.NOWHERE);
+        MessageSlot prepared = TestSlots.published(
                 0, "b", 5, 4, true, true, time, 0, List.of(new Placement(1, 4, 0)), new BodyLocation(null, 9, 5, 2));
         BranchId branch = new BranchId(-131_077, new byte[] {1, 2, (byte) 0xFF}, new byte[] {});
         return new EntryHead(

@@ -8,6 +8,7 @@ import io.reprise.broker.engine.log.Effect.Trimmed;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.log.TestSlots;
 import io.reprise.broker.engine.replay.LogReader.Page;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
@@ -47,7 +48,7 @@ class LogReaderTest {
 
     private MessageSlot slot(long msgId, String topic, boolean isLogged) {
         long time = state.lastTimeMillis() + 10;
-        return new MessageSlot(msgId, topic, SIZE_BYTES, 4, true, isLogged, time, 0, List.of(), BodyLocation.NOWHERE);
+        return TestSlots.published(msgId, topic, SIZE_BYTES, 4, true, isLogged, time, 0, List.of(), BodyLocation.NOWHERE);
     }
 
     private long commit(List<MessageSlot> slots, Effect... effects) {

@@ -17,6 +17,7 @@ import io.reprise.broker.engine.log.Effect.Trimmed;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
+import io.reprise.broker.engine.log.TestSlots;
 import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.live.SubjectPosition;
@@ -143,7 +144,7 @@ final class EntryGenerator {
     private MessageSlot slot(long msgId, long time) {
         UploadRef upload = chance(0.02) ? new UploadRef(1, msgId) : null;
         boolean logged = chance(profile.logging());
-        return new MessageSlot(
+        return TestSlots.published(
                 msgId,
                 "a/b",
                 1 + random.nextInt(100),
@@ -361,7 +362,7 @@ final class EntryGenerator {
     private void commit(PreparedWork work, long firstId, long time) {
         for (MessageSlot slot : work.messages()) {
             MessageSlot now = slot(firstId + messages.size(), time);
-            messages.add(new MessageSlot(
+            messages.add(TestSlots.published(
                     now.msgId(),
                     slot.topic(),
                     slot.sizeBytes(),

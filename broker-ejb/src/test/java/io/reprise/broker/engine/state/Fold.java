@@ -8,6 +8,7 @@ import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
+import io.reprise.broker.engine.log.TestSlots;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.ArrayList;
@@ -96,7 +97,7 @@ final class Fold {
     }
 
     static MessageSlot message(long msgId, boolean logged, long... endpoints) {
-        return new MessageSlot(
+        return TestSlots.published(
                 msgId,
                 "a",
                 MESSAGE_BYTES,

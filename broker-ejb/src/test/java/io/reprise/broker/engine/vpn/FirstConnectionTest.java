@@ -38,7 +38,7 @@ class FirstConnectionTest {
         opened.complete(EngineBroker.openSoon(
                 this::refuse,
                 new EngineThreads(Executors.defaultThreadFactory(), threads, threads),
-                EngineSettings.defaults("here").withDutyInterval(Duration.ofMillis(1)),
+                TestSettings.defaults("here").withDutyInterval(Duration.ofMillis(1)).build(),
                 this::look));
 
         assertThat(meanwhile.join()).isEmpty();

@@ -46,9 +46,9 @@ public final class InMemoryBroker implements AutoCloseable {
     }
 
     /** Starts a broker with changed settings. A {@link SettableClock} also drives the timers of delayed messages. */
-    public static InMemoryBroker start(InstantSource clock, UnaryOperator<EngineSettings> change) {
-        EngineSettings settings = EngineSettings.defaults("test").withDutyInterval(Duration.ofMillis(50));
-        return new InMemoryBroker(new InMemoryVpnCatalog(clock), change.apply(settings), clock);
+    public static InMemoryBroker start(InstantSource clock, UnaryOperator<TestSettings> change) {
+        TestSettings settings = TestSettings.defaults("test").withDutyInterval(Duration.ofMillis(50));
+        return new InMemoryBroker(new InMemoryVpnCatalog(clock), change.apply(settings).build(), clock);
     }
 
     public Broker broker() {

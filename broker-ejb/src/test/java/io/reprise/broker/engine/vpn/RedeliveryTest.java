@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class RedeliveryTest {
     private static final BranchId BRANCH = new BranchId(1, new byte[] {1}, new byte[] {2});
     /** A caller waits for a second. */
-    private static final UnaryOperator<EngineSettings> GIVES_UP_SOON =
+    private static final UnaryOperator<TestSettings> GIVES_UP_SOON =
             settings -> settings.withPublishTimeout(Duration.ofSeconds(1));
 
     private TestVpn broker = TestVpn.start();

@@ -139,9 +139,9 @@ final class ReplayingProcess implements AutoCloseable {
         Database database = Database.connect(args[0], args[1], args[2], DatabaseOptions.defaults());
         Step step = Step.valueOf(args[4]);
         boolean after = Boolean.parseBoolean(args[5]);
-        EngineSettings settings = EngineSettings.defaults("child")
+        EngineSettings settings = TestSettings.defaults("child")
                 .withCheckpointInterval(Duration.ofMillis(20))
-                .withDutyInterval(Duration.ofMillis(20));
+                .withDutyInterval(Duration.ofMillis(20)).build();
         Map<String, VpnLife> vpns = new HashMap<>();
         FeatureHost features = new FeatureHost(name -> Objects.requireNonNull(vpns.get(name)));
         EngineBroker.startFeatures(features);

@@ -34,7 +34,7 @@ final class TestBroker implements AutoCloseable {
         this(
                 url,
                 clock,
-                EngineSettings.defaults("test").withCheckpointInterval(Duration.ofMillis(20)),
+                TestSettings.defaults("test").withCheckpointInterval(Duration.ofMillis(20)).build(),
                 DatabaseOptions.defaults());
     }
 
@@ -80,7 +80,7 @@ final class TestBroker implements AutoCloseable {
     /** Gives no sign of life while it idles, as a paused process: after a second it counts as dead. */
     static TestBroker withoutSignsOfLife() {
         MariaDbServer server = MariaDbServer.shared();
-        EngineSettings settings = EngineSettings.defaults("paused").withDutyInterval(Duration.ofHours(1));
+        EngineSettings settings = TestSettings.defaults("paused").withDutyInterval(Duration.ofHours(1)).build();
         DatabaseOptions options = DatabaseOptions.defaults().withOwnerSilence(Duration.ofSeconds(1));
         return new TestBroker(server.url(server.newDatabase()), InstantSource.system(), settings, options);
     }

@@ -185,13 +185,13 @@ final class TestVpn implements AutoCloseable {
         return start(settings -> settings);
     }
 
-    static TestVpn start(UnaryOperator<EngineSettings> settings) {
+    static TestVpn start(UnaryOperator<TestSettings> settings) {
         SettableClock clock = new SettableClock();
         return start(settings, clock, clock);
     }
 
     /** Restores the production mark ages, for tests in which marks should race with other operations. */
-    static EngineSettings withTimedMarks(EngineSettings settings) {
+    static TestSettings withTimedMarks(TestSettings settings) {
         EngineSettings defaults = EngineSettings.defaults("test");
         return settings.withMarkAges(defaults.leastMarkAge(), defaults.forcedMarkAge());
     }
@@ -202,12 +202,12 @@ final class TestVpn implements AutoCloseable {
     }
 
     private static TestVpn start(
-            UnaryOperator<EngineSettings> settings, SettableClock clock, SettableClock databaseClock) {
+            UnaryOperator<TestSettings> settings, SettableClock clock, SettableClock databaseClock) {
         return new TestVpn(
                 InMemoryVpnStore.create("default", databaseClock),
                 clock,
                 new ScriptedStore.Script(),
-                settings.apply(EngineSettings.defaults("test").withMarkAges(NEVER, NEVER)));
+                settings.apply(TestSettings.defaults("test").withMarkAges(NEVER, NEVER)).build());
     }
 
     InMemoryVpnStore rows() {

@@ -10,9 +10,7 @@ import java.io.Serializable;
 @Entity
 @Table(name = "backlog")
 @IdClass(BacklogRow.Key.class)
-public class BacklogRow {
-    @Id
-    private String vpn = "";
+public class BacklogRow extends CheckpointRow {
 
     @Id
     private long endpointId;
@@ -26,7 +24,6 @@ public class BacklogRow {
     @Id
     private long base;
 
-    private long asOf;
 
     private long endExclusive;
 
@@ -50,22 +47,17 @@ public class BacklogRow {
             long adds,
             long cardinality,
             byte[] bits) {
-        this.vpn = vpn;
+        super(vpn, asOf);
         this.endpointId = endpointId;
         this.generation = generation;
         this.lane = lane;
         this.base = base;
-        this.asOf = asOf;
         this.endExclusive = endExclusive;
         this.adds = adds;
         this.cardinality = cardinality;
         this.bits = bits;
     }
 
-    /** The VPN's name. */
-    public String vpn() {
-        return vpn;
-    }
 
     /** Whose. */
     public long endpointId() {
@@ -87,10 +79,6 @@ public class BacklogRow {
         return base;
     }
 
-    /** The commit it contains. */
-    public long asOf() {
-        return asOf;
-    }
 
     /** The first id it may not hold; 0 while it is the lane's last, open row. */
     public long endExclusive() {

@@ -13,9 +13,7 @@ import java.io.Serializable;
 @Entity
 @Table(name = "body_chunk")
 @IdClass(BodyChunk.Key.class)
-public class BodyChunk {
-    @Id
-    private String vpn = "";
+public class BodyChunk extends VpnRow {
 
     @Id
     private long epoch;
@@ -32,37 +30,21 @@ public class BodyChunk {
     public BodyChunk() {}
 
     public BodyChunk(String vpn, long epoch, long upload, int chunkNo, byte[] data) {
-        this.vpn = vpn;
+        super(vpn);
         this.epoch = epoch;
         this.upload = upload;
         this.chunkNo = chunkNo;
         this.data = data;
     }
 
-    /** The VPN's name. */
-    public String vpn() {
-        return vpn;
-    }
 
     /** The ownership that stored it. */
     public long epoch() {
         return epoch;
     }
 
-    /** The upload's number within the epoch. */
-    public long upload() {
-        return upload;
-    }
 
-    /** The piece's place, from 0. */
-    public int chunkNo() {
-        return chunkNo;
-    }
 
-    /** At most 1 MiB; all but the last piece of an upload have that length. */
-    public byte[] data() {
-        return data;
-    }
 
     /** What names a row. */
     public record Key(String vpn, long epoch, long upload, int chunkNo) implements Serializable {}

@@ -1,19 +1,15 @@
 package io.reprise.broker.model.store;
 
 import jakarta.persistence.Entity;
-import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
 /** Where recovery begins, and the totals there [LOG.md L15]. */
 @Entity
 @Table(name = "checkpoint")
-public class Checkpoint {
-    @Id
-    private String vpn = "";
+public class Checkpoint extends CheckpointRow {
 
     private long tailFrom;
 
-    private long asOf;
 
     private long lastMsgId;
 
@@ -49,9 +45,8 @@ public class Checkpoint {
             long trimmedCount,
             long trimmedBytes,
             long newestLoggedMsgId) {
-        this.vpn = vpn;
+        super(vpn, asOf);
         this.tailFrom = tailFrom;
-        this.asOf = asOf;
         this.lastMsgId = lastMsgId;
         this.lastTime = lastTime;
         this.nextEndpointId = nextEndpointId;
@@ -63,20 +58,12 @@ public class Checkpoint {
         this.newestLoggedMsgId = newestLoggedMsgId;
     }
 
-    /** The VPN's name. */
-    public String vpn() {
-        return vpn;
-    }
 
     /** The lowest commit that is not yet contained in every row; entries below may go. */
     public long tailFrom() {
         return tailFrom;
     }
 
-    /** The commit at whose boundary the last batch was copied. */
-    public long asOf() {
-        return asOf;
-    }
 
     /** The last message id given, 0 if none was. */
     public long lastMsgId() {

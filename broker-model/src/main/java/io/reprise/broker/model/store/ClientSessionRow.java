@@ -10,9 +10,7 @@ import java.io.Serializable;
 @Entity
 @Table(name = "client_session")
 @IdClass(ClientSessionRow.Key.class)
-public class ClientSessionRow {
-    @Id
-    private String vpn = "";
+public class ClientSessionRow extends VpnRow {
 
     @Id
     private String sessionId = "";
@@ -23,14 +21,11 @@ public class ClientSessionRow {
     public ClientSessionRow() {}
 
     public ClientSessionRow(String vpn, String sessionId, byte[] content) {
-        this.vpn = vpn;
+        super(vpn);
         this.sessionId = sessionId;
         this.content = content;
     }
 
-    public String vpn() {
-        return vpn;
-    }
 
     public String sessionId() {
         return sessionId;

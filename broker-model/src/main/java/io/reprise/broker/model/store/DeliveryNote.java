@@ -10,9 +10,7 @@ import java.io.Serializable;
 @Entity
 @Table(name = "delivery_note")
 @IdClass(DeliveryNote.Key.class)
-public class DeliveryNote {
-    @Id
-    private String vpn = "";
+public class DeliveryNote extends CheckpointRow {
 
     @Id
     private long endpointId;
@@ -23,7 +21,6 @@ public class DeliveryNote {
     @Id
     private long msgId;
 
-    private long asOf;
 
     private int deliveryCount;
 
@@ -51,11 +48,10 @@ public class DeliveryNote {
             long delayedUntil,
             long originalMsgId,
             long expiration) {
-        this.vpn = vpn;
+        super(vpn, asOf);
         this.endpointId = endpointId;
         this.generation = generation;
         this.msgId = msgId;
-        this.asOf = asOf;
         this.deliveryCount = deliveryCount;
         this.presented = presented;
         this.delayedUntil = delayedUntil;
@@ -63,10 +59,6 @@ public class DeliveryNote {
         this.expiration = expiration;
     }
 
-    /** The VPN's name. */
-    public String vpn() {
-        return vpn;
-    }
 
     /** Whose. */
     public long endpointId() {
@@ -83,10 +75,6 @@ public class DeliveryNote {
         return msgId;
     }
 
-    /** The commit it contains. */
-    public long asOf() {
-        return asOf;
-    }
 
     /** Deliveries so far. */
     public int deliveryCount() {

@@ -10,9 +10,7 @@ import java.io.Serializable;
 @Entity
 @Table(name = "endpoint")
 @IdClass(EndpointEntity.Key.class)
-public class EndpointEntity {
-    @Id
-    private String vpn = "";
+public class EndpointEntity extends SettingsRow {
 
     @Id
     private long endpointId;
@@ -21,30 +19,20 @@ public class EndpointEntity {
 
     private String name = "";
 
-    private String settings = "";
 
-    private long version;
 
-    private long created;
 
     /** For the persistence provider. */
     public EndpointEntity() {}
 
     public EndpointEntity(
             String vpn, long endpointId, String kind, String name, String settings, long version, long created) {
-        this.vpn = vpn;
+        super(vpn, settings, version, created);
         this.endpointId = endpointId;
         this.kind = kind;
         this.name = name;
-        this.settings = settings;
-        this.version = version;
-        this.created = created;
     }
 
-    /** The VPN's name. */
-    public String vpn() {
-        return vpn;
-    }
 
     /** Surrogate, from 1. */
     public long endpointId() {
@@ -61,20 +49,8 @@ public class EndpointEntity {
         return name;
     }
 
-    /** Attributes that differ from their defaults, as a JSON object. */
-    public String settings() {
-        return settings;
-    }
 
-    /** Counts changes. */
-    public long version() {
-        return version;
-    }
 
-    /** When it was made, ms. */
-    public long created() {
-        return created;
-    }
 
     /** What names a row. */
     public record Key(String vpn, long endpointId) implements Serializable {}

@@ -10,14 +10,11 @@ import java.io.Serializable;
 @Entity
 @Table(name = "endpoint_total")
 @IdClass(EndpointTotal.Key.class)
-public class EndpointTotal {
-    @Id
-    private String vpn = "";
+public class EndpointTotal extends CheckpointRow {
 
     @Id
     private long endpointId;
 
-    private long asOf;
 
     private long generation;
 
@@ -41,9 +38,8 @@ public class EndpointTotal {
             long sizeBytes,
             byte[] horizons,
             byte[] replay) {
-        this.vpn = vpn;
+        super(vpn, asOf);
         this.endpointId = endpointId;
-        this.asOf = asOf;
         this.generation = generation;
         this.msgCount = msgCount;
         this.sizeBytes = sizeBytes;
@@ -51,20 +47,12 @@ public class EndpointTotal {
         this.replay = replay;
     }
 
-    /** The VPN's name. */
-    public String vpn() {
-        return vpn;
-    }
 
     /** Whose. */
     public long endpointId() {
         return endpointId;
     }
 
-    /** The commit it contains. */
-    public long asOf() {
-        return asOf;
-    }
 
     /** The backlog of its last replay's copies; 0 if there was none. */
     public long generation() {

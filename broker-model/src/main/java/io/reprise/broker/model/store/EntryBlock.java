@@ -10,9 +10,7 @@ import java.io.Serializable;
 @Entity
 @Table(name = "entry_block")
 @IdClass(EntryBlock.Key.class)
-public class EntryBlock {
-    @Id
-    private String vpn = "";
+public class EntryBlock extends VpnRow {
 
     @Id
     private long firstCommitNo;
@@ -23,15 +21,11 @@ public class EntryBlock {
     public EntryBlock() {}
 
     public EntryBlock(String vpn, long firstCommitNo, byte[] content) {
-        this.vpn = vpn;
+        super(vpn);
         this.firstCommitNo = firstCommitNo;
         this.content = content;
     }
 
-    /** The VPN's name. */
-    public String vpn() {
-        return vpn;
-    }
 
     /** The first entry it tells of. */
     public long firstCommitNo() {

@@ -14,9 +14,7 @@ import org.jspecify.annotations.Nullable;
 @Entity
 @Table(name = "log_entry")
 @IdClass(LogEntry.Key.class)
-public class LogEntry {
-    @Id
-    private String vpn = "";
+public class LogEntry extends VpnRow {
 
     @Id
     private long commitNo;
@@ -54,7 +52,7 @@ public class LogEntry {
             int bodyBytes,
             byte[] head,
             byte @Nullable [] body) {
-        this.vpn = vpn;
+        super(vpn);
         this.commitNo = commitNo;
         this.epoch = epoch;
         this.nonce = nonce;
@@ -82,10 +80,6 @@ public class LogEntry {
         this(vpn, commitNo, epoch, nonce, firstMsgId, lastMsgId, firstTime, lastTime, bodyBytes, head, null);
     }
 
-    /** The VPN's name. */
-    public String vpn() {
-        return vpn;
-    }
 
     /** The slot, gap-free from 1. */
     public long commitNo() {

@@ -12,9 +12,7 @@ import org.jspecify.annotations.Nullable;
 @Entity
 @Table(name = "prepared_branch")
 @IdClass(PreparedBranch.Key.class)
-public class PreparedBranch {
-    @Id
-    private String vpn = "";
+public class PreparedBranch extends CheckpointRow {
 
     @Id
     private int formatId;
@@ -25,7 +23,6 @@ public class PreparedBranch {
     @Id
     private byte[] bqual = {};
 
-    private long asOf;
 
     private long prepareCommitNo;
 
@@ -36,19 +33,14 @@ public class PreparedBranch {
 
     public PreparedBranch(
             String vpn, int formatId, byte[] gtrid, byte[] bqual, long asOf, long prepareCommitNo, byte[] content) {
-        this.vpn = vpn;
+        super(vpn, asOf);
         this.formatId = formatId;
         this.gtrid = gtrid;
         this.bqual = bqual;
-        this.asOf = asOf;
         this.prepareCommitNo = prepareCommitNo;
         this.content = content;
     }
 
-    /** The VPN's name. */
-    public String vpn() {
-        return vpn;
-    }
 
     /** Of the Xid. */
     public int formatId() {
@@ -65,10 +57,6 @@ public class PreparedBranch {
         return bqual;
     }
 
-    /** The commit it contains. */
-    public long asOf() {
-        return asOf;
-    }
 
     /** The entry that prepared it, or 0 if the row holds a heuristic outcome. */
     public long prepareCommitNo() {

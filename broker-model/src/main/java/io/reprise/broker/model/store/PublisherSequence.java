@@ -11,14 +11,11 @@ import java.io.Serializable;
 @Entity
 @Table(name = "publisher_sequence")
 @IdClass(PublisherSequence.Key.class)
-public class PublisherSequence {
-    @Id
-    private String vpn = "";
+public class PublisherSequence extends CheckpointRow {
 
     @Id
     private String publisherId = "";
 
-    private long asOf;
 
     private long highest;
 
@@ -29,27 +26,18 @@ public class PublisherSequence {
     public PublisherSequence() {}
 
     public PublisherSequence(String vpn, String publisherId, long asOf, long highest, byte[] window) {
-        this.vpn = vpn;
+        super(vpn, asOf);
         this.publisherId = publisherId;
-        this.asOf = asOf;
         this.highest = highest;
         this.window = window;
     }
 
-    /** The VPN's name. */
-    public String vpn() {
-        return vpn;
-    }
 
     /** Its id, with the user's name before it unless that is {@code default}; at most 300 characters, case-sensitive. */
     public String publisherId() {
         return publisherId;
     }
 
-    /** The commit it contains. */
-    public long asOf() {
-        return asOf;
-    }
 
     /** The highest sequence accepted. */
     public long highest() {

@@ -10,9 +10,7 @@ import java.io.Serializable;
 @Entity
 @Table(name = "replay_log_filter")
 @IdClass(ReplayLogFilterEntity.Key.class)
-public class ReplayLogFilterEntity {
-    @Id
-    private String vpn = "";
+public class ReplayLogFilterEntity extends VpnRow {
 
     @Id
     private String filter = "";
@@ -21,14 +19,10 @@ public class ReplayLogFilterEntity {
     public ReplayLogFilterEntity() {}
 
     public ReplayLogFilterEntity(String vpn, String filter) {
-        this.vpn = vpn;
+        super(vpn);
         this.filter = filter;
     }
 
-    /** The VPN's name. */
-    public String vpn() {
-        return vpn;
-    }
 
     /** The filter, an exception with its {@code !}; at most 251 bytes, case-sensitive. */
     public String filter() {

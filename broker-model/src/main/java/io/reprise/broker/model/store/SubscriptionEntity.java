@@ -10,9 +10,7 @@ import java.io.Serializable;
 @Entity
 @Table(name = "subscription")
 @IdClass(SubscriptionEntity.Key.class)
-public class SubscriptionEntity {
-    @Id
-    private String vpn = "";
+public class SubscriptionEntity extends VpnRow {
 
     @Id
     private long endpointId;
@@ -24,15 +22,11 @@ public class SubscriptionEntity {
     public SubscriptionEntity() {}
 
     public SubscriptionEntity(String vpn, long endpointId, String filter) {
-        this.vpn = vpn;
+        super(vpn);
         this.endpointId = endpointId;
         this.filter = filter;
     }
 
-    /** The VPN's name. */
-    public String vpn() {
-        return vpn;
-    }
 
     /** Whose. */
     public long endpointId() {

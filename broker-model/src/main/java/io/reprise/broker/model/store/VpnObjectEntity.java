@@ -10,9 +10,7 @@ import java.io.Serializable;
 @Entity
 @Table(name = "vpn_object")
 @IdClass(VpnObjectEntity.Key.class)
-public class VpnObjectEntity {
-    @Id
-    private String vpn = "";
+public class VpnObjectEntity extends SettingsRow {
 
     @Id
     private String kind = "";
@@ -23,30 +21,20 @@ public class VpnObjectEntity {
     @Id
     private String name = "";
 
-    private String settings = "";
 
-    private long version;
 
-    private long created;
 
     /** For the persistence provider. */
     public VpnObjectEntity() {}
 
     public VpnObjectEntity(
             String vpn, String kind, String parent, String name, String settings, long version, long created) {
-        this.vpn = vpn;
+        super(vpn, settings, version, created);
         this.kind = kind;
         this.parent = parent;
         this.name = name;
-        this.settings = settings;
-        this.version = version;
-        this.created = created;
     }
 
-    /** The VPN's name. */
-    public String vpn() {
-        return vpn;
-    }
 
     /** A constant of {@link io.reprise.broker.model.object.ObjectKind}. */
     public String kind() {
@@ -63,20 +51,8 @@ public class VpnObjectEntity {
         return name;
     }
 
-    /** The JSON object of the management API; what is missing has its default. */
-    public String settings() {
-        return settings;
-    }
 
-    /** Counts changes. */
-    public long version() {
-        return version;
-    }
 
-    /** When it was made, ms. */
-    public long created() {
-        return created;
-    }
 
     /** What names a row. */
     public record Key(String vpn, String kind, String parent, String name) implements Serializable {}

@@ -1,7 +1,6 @@
 package io.reprise.broker.model.store;
 
 import jakarta.persistence.Entity;
-import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
 /**
@@ -10,9 +9,7 @@ import jakarta.persistence.Table;
  */
 @Entity
 @Table(name = "vpn_owner")
-public class VpnOwner {
-    @Id
-    private String vpn = "";
+public class VpnOwner extends VpnRow {
 
     private long epoch;
 
@@ -26,17 +23,13 @@ public class VpnOwner {
     public VpnOwner() {}
 
     public VpnOwner(String vpn, long epoch, long touch, String node, long since) {
-        this.vpn = vpn;
+        super(vpn);
         this.epoch = epoch;
         this.touch = touch;
         this.node = node;
         this.since = since;
     }
 
-    /** The VPN's name. */
-    public String vpn() {
-        return vpn;
-    }
 
     /** Number of the ownership, from 1. */
     public long epoch() {

@@ -13,9 +13,7 @@ import java.io.Serializable;
 @Entity
 @Table(name = "vpn_takeover")
 @IdClass(VpnTakeover.Key.class)
-public class VpnTakeover {
-    @Id
-    private String vpn = "";
+public class VpnTakeover extends VpnRow {
 
     @Id
     private long epoch;
@@ -30,17 +28,13 @@ public class VpnTakeover {
     public VpnTakeover() {}
 
     public VpnTakeover(String vpn, long epoch, long commitNo, String node, long since) {
-        this.vpn = vpn;
+        super(vpn);
         this.epoch = epoch;
         this.commitNo = commitNo;
         this.node = node;
         this.since = since;
     }
 
-    /** The VPN's name. */
-    public String vpn() {
-        return vpn;
-    }
 
     /** Number of the ownership that it began. */
     public long epoch() {

@@ -4,8 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.BrokerLocator;
-import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.ra.xa.BranchRegistry;
+import io.reprise.broker.ra.xa.BrokerVpnAccess;
 import io.reprise.broker.ra.xa.VpnAccess;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -101,7 +100,7 @@ public final class EngineAccess {
 
     /** One of its VPNs, looked for each time it is used. */
     public VpnAccess vpn(String name) {
-        return new NamedVpn(name);
+        return new BrokerVpnAccess(this::broker, () -> commons().branches(), name);
     }
 
     /**
@@ -168,36 +167,4 @@ public final class EngineAccess {
         }
     }
 
-    private final class NamedVpn implements VpnAccess {
-        private final String name;
-
-        NamedVpn(String name) {
-            this.name = name;
-        }
-
-        @Override
-        public String name() {
-            return name;
-        }
-
-        @Override
-        public MessageVpn vpn() {
-            return broker().vpn(name);
-        }
-
-        @Override
-        public BranchRegistry branches() {
-            return commons().branches();
-        }
-
-        @Override
-        public List<String> vpnNames() {
-            return broker().vpnNames();
-        }
-
-        @Override
-        public VpnAccess sibling(String vpnName) {
-            return EngineAccess.this.vpn(vpnName);
-        }
-    }
 }

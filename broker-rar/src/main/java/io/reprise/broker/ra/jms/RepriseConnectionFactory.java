@@ -9,15 +9,12 @@ import io.reprise.broker.ra.jms.session.AcknowledgeMode;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
-import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.QueueConnection;
 import jakarta.jms.TopicConnection;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XAJMSContext;
 import jakarta.jms.XAQueueConnection;
-import jakarta.jms.XAQueueConnectionFactory;
 import jakarta.jms.XATopicConnection;
-import jakarta.jms.XATopicConnectionFactory;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -25,7 +22,7 @@ import org.apache.qpid.jms.exceptions.JmsExceptionSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Connections to one VPN of a broker in this JVM, without a container. Thread-safe. */
-public final class RepriseConnectionFactory implements XAQueueConnectionFactory, XATopicConnectionFactory {
+public final class RepriseConnectionFactory extends FactoryOverloads {
     private final Supplier<? extends Broker> broker;
     private final String vpnName;
     private final ConnectionSettings settings;
@@ -46,30 +43,14 @@ public final class RepriseConnectionFactory implements XAQueueConnectionFactory,
         this.executor = executor;
     }
 
-    @Override
-    public Connection createConnection() throws JMSException {
-        return open(null, null);
-    }
 
     @Override
     public Connection createConnection(@Nullable String userName, @Nullable String password) throws JMSException {
         return open(userName, password);
     }
 
-    @Override
-    public JMSContext createContext() {
-        return createContext(JMSContext.AUTO_ACKNOWLEDGE);
-    }
 
-    @Override
-    public JMSContext createContext(int sessionMode) {
-        return createContext(null, null, sessionMode);
-    }
 
-    @Override
-    public JMSContext createContext(@Nullable String userName, @Nullable String password) {
-        return createContext(userName, password, JMSContext.AUTO_ACKNOWLEDGE);
-    }
 
     @Override
     public JMSContext createContext(@Nullable String userName, @Nullable String password, int sessionMode) {
@@ -77,14 +58,10 @@ public final class RepriseConnectionFactory implements XAQueueConnectionFactory,
             AcknowledgeMode.of(sessionMode);
             return new RepriseContext(open(userName, password), sessionMode);
         } catch (JMSException e) {
-            throw runtimeException(e);
+            throw JmsExceptionSupport.createRuntimeException(e);
         }
     }
 
-    @Override
-    public QueueConnection createQueueConnection() throws JMSException {
-        return open(null, null);
-    }
 
     @Override
     public QueueConnection createQueueConnection(@Nullable String userName, @Nullable String password)
@@ -92,10 +69,6 @@ public final class RepriseConnectionFactory implements XAQueueConnectionFactory,
         return open(userName, password);
     }
 
-    @Override
-    public TopicConnection createTopicConnection() throws JMSException {
-        return open(null, null);
-    }
 
     @Override
     public TopicConnection createTopicConnection(@Nullable String userName, @Nullable String password)
@@ -103,20 +76,12 @@ public final class RepriseConnectionFactory implements XAQueueConnectionFactory,
         return open(userName, password);
     }
 
-    @Override
-    public XAConnection createXAConnection() throws JMSException {
-        return openXa(null, null);
-    }
 
     @Override
     public XAConnection createXAConnection(@Nullable String userName, @Nullable String password) throws JMSException {
         return openXa(userName, password);
     }
 
-    @Override
-    public XAQueueConnection createXAQueueConnection() throws JMSException {
-        return openXa(null, null);
-    }
 
     @Override
     public XAQueueConnection createXAQueueConnection(@Nullable String userName, @Nullable String password)
@@ -124,10 +89,6 @@ public final class RepriseConnectionFactory implements XAQueueConnectionFactory,
         return openXa(userName, password);
     }
 
-    @Override
-    public XATopicConnection createXATopicConnection() throws JMSException {
-        return openXa(null, null);
-    }
 
     @Override
     public XATopicConnection createXATopicConnection(@Nullable String userName, @Nullable String password)
@@ -135,10 +96,6 @@ public final class RepriseConnectionFactory implements XAQueueConnectionFactory,
         return openXa(userName, password);
     }
 
-    @Override
-    public XAJMSContext createXAContext() {
-        return createXAContext(null, null);
-    }
 
     @Override
     public XAJMSContext createXAContext(@Nullable String userName, @Nullable String password) {
@@ -180,7 +137,4 @@ public final class RepriseConnectionFactory implements XAQueueConnectionFactory,
         }
     }
 
-    private static JMSRuntimeException runtimeException(JMSException e) {
-        return JmsExceptionSupport.createRuntimeException(e);
-    }
 }

@@ -1,9 +1,9 @@
 package io.reprise.broker.ra.jms;
 
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.ra.jms.session.SessionParticipant;
 import io.reprise.broker.ra.xa.BranchRegistry;
+import io.reprise.broker.ra.xa.BrokerVpnAccess;
 import io.reprise.broker.ra.xa.VpnAccess;
 import io.reprise.broker.ra.xa.VpnXaResource;
 import jakarta.jms.JMSException;
@@ -13,7 +13,6 @@ import jakarta.jms.XAQueueSession;
 import jakarta.jms.XASession;
 import jakarta.jms.XATopicConnection;
 import jakarta.jms.XATopicSession;
-import java.util.List;
 import org.apache.qpid.jms.meta.JmsSessionId;
 
 /** A connection that also creates XA sessions, each with its own XAResource. */
@@ -22,7 +21,7 @@ final class RepriseXaConnection extends RepriseConnection implements XAQueueConn
 
     RepriseXaConnection(InVmProvider provider, Broker broker) throws JMSException {
         super(provider);
-        this.access = new BrokerVpn(broker, provider.vpn().name());
+        BranchRegistry branches = broker.shared(BranchRegistry.class, BranchRegistry::new); this.access = new BrokerVpnAccess(() -> broker, () -> branches, provider.vpn().name());
     }
 
     @Override
@@ -46,25 +45,4 @@ final class RepriseXaConnection extends RepriseConnection implements XAQueueConn
         return started(new RepriseXaSession(this, id, domain, VpnXaResource.of(access, participant)));
     }
 
-    private record BrokerVpn(Broker broker, String name) implements VpnAccess {
-        @Override
-        public MessageVpn vpn() {
-            return broker.vpn(name);
-        }
-
-        @Override
-        public BranchRegistry branches() {
-            return broker.shared(BranchRegistry.class, BranchRegistry::new);
-        }
-
-        @Override
-        public List<String> vpnNames() {
-            return broker.vpnNames();
-        }
-
-        @Override
-        public VpnAccess sibling(String vpnName) {
-            return new BrokerVpn(broker, vpnName);
-        }
-    }
 }

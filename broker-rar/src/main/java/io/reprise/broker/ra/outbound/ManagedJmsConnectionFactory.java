@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.outbound;
 
+import io.reprise.broker.ra.jms.FactoryOverloads;
 import io.reprise.broker.ra.jms.RepriseConnectionFactory;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSContext;
@@ -9,9 +10,7 @@ import jakarta.jms.TopicConnection;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XAJMSContext;
 import jakarta.jms.XAQueueConnection;
-import jakarta.jms.XAQueueConnectionFactory;
 import jakarta.jms.XATopicConnection;
-import jakarta.jms.XATopicConnectionFactory;
 import jakarta.resource.Referenceable;
 import java.io.Serial;
 import java.io.Serializable;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The factory that the server binds for a connection definition; see {@link ConnectionMode}. Thread-safe. */
 public final class ManagedJmsConnectionFactory
-        implements XAQueueConnectionFactory, XATopicConnectionFactory, Referenceable, Serializable {
+        extends FactoryOverloads implements Referenceable, Serializable {
     @Serial
     private static final long serialVersionUID = 1L;
 
@@ -34,50 +33,30 @@ public final class ManagedJmsConnectionFactory
         this.source = source;
     }
 
-    @Override
-    public Connection createConnection() throws JMSException {
-        return createConnection(null, null);
-    }
 
     @Override
     public Connection createConnection(@Nullable String user, @Nullable String password) throws JMSException {
         return source.open(user, password, RepriseConnectionFactory::createConnection, handle -> handle);
     }
 
-    @Override
-    public QueueConnection createQueueConnection() throws JMSException {
-        return createQueueConnection(null, null);
-    }
 
     @Override
     public QueueConnection createQueueConnection(@Nullable String user, @Nullable String password) throws JMSException {
         return source.open(user, password, RepriseConnectionFactory::createQueueConnection, handle -> handle);
     }
 
-    @Override
-    public TopicConnection createTopicConnection() throws JMSException {
-        return createTopicConnection(null, null);
-    }
 
     @Override
     public TopicConnection createTopicConnection(@Nullable String user, @Nullable String password) throws JMSException {
         return source.open(user, password, RepriseConnectionFactory::createTopicConnection, handle -> handle);
     }
 
-    @Override
-    public XAConnection createXAConnection() throws JMSException {
-        return createXAConnection(null, null);
-    }
 
     @Override
     public XAConnection createXAConnection(@Nullable String user, @Nullable String password) throws JMSException {
         return source.open(user, password, RepriseConnectionFactory::createXAConnection, handle -> handle);
     }
 
-    @Override
-    public XAQueueConnection createXAQueueConnection() throws JMSException {
-        return createXAQueueConnection(null, null);
-    }
 
     @Override
     public XAQueueConnection createXAQueueConnection(@Nullable String user, @Nullable String password)
@@ -85,10 +64,6 @@ public final class ManagedJmsConnectionFactory
         return source.open(user, password, RepriseConnectionFactory::createXAQueueConnection, handle -> handle);
     }
 
-    @Override
-    public XATopicConnection createXATopicConnection() throws JMSException {
-        return createXATopicConnection(null, null);
-    }
 
     @Override
     public XATopicConnection createXATopicConnection(@Nullable String user, @Nullable String password)
@@ -96,20 +71,8 @@ public final class ManagedJmsConnectionFactory
         return source.open(user, password, RepriseConnectionFactory::createXATopicConnection, handle -> handle);
     }
 
-    @Override
-    public JMSContext createContext() {
-        return createContext(JMSContext.AUTO_ACKNOWLEDGE);
-    }
 
-    @Override
-    public JMSContext createContext(int sessionMode) {
-        return createContext(null, null, sessionMode);
-    }
 
-    @Override
-    public JMSContext createContext(@Nullable String user, @Nullable String password) {
-        return createContext(user, password, JMSContext.AUTO_ACKNOWLEDGE);
-    }
 
     @Override
     public JMSContext createContext(@Nullable String user, @Nullable String password, int sessionMode) {
@@ -124,10 +87,6 @@ public final class ManagedJmsConnectionFactory
         }
     }
 
-    @Override
-    public XAJMSContext createXAContext() {
-        return createXAContext(null, null);
-    }
 
     @Override
     public XAJMSContext createXAContext(@Nullable String user, @Nullable String password) {

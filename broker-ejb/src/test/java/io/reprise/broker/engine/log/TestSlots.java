@@ -1,0 +1,39 @@
+package io.reprise.broker.engine.log;
+
+import io.reprise.broker.model.live.SubjectPosition;
+import java.util.List;
+
+/** Builds directory slots for tests. */
+public final class TestSlots { private TestSlots() {}
+
+    /** A guaranteed message as it was published to a queue, which may go to a dead message queue. */
+    public static MessageSlot published(
+            long msgId,
+            String topic,
+            int sizeBytes,
+            int priority,
+            boolean persistent,
+            boolean logged,
+            long spooledTimeMillis,
+            long senderExpirationMillis,
+            List<Placement> placements,
+            BodyLocation body) {
+        return new MessageSlot(
+                msgId,
+                topic,
+                sizeBytes,
+                priority,
+                persistent,
+                logged,
+                spooledTimeMillis,
+                senderExpirationMillis,
+                SubjectPosition.NONE,
+                placements,
+                body,
+                true,
+                0,
+                false,
+                null);
+    }
+
+}

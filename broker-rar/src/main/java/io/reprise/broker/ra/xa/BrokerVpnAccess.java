@@ -1,0 +1,20 @@
+package io.reprise.broker.ra.xa;
+
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Finds a VPN by name at each use. Thread-safe.
+ *
+ * @param broker throws while the engine is not running
+ */
+public record BrokerVpnAccess(Supplier<Broker> broker, Supplier<BranchRegistry> registry, String name) implements VpnAccess {
+@Override public MessageVpn vpn() { return broker.get().vpn(name); }
+
+@Override public BranchRegistry branches() { return registry.get(); }
+
+@Override public List<String> vpnNames() { return broker.get().vpnNames(); }
+
+@Override public VpnAccess sibling(String vpnName) { return new BrokerVpnAccess(broker, registry, vpnName); } }
