@@ -3,6 +3,7 @@ package io.reprise.broker.web;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.BrokerLocator;
 import io.reprise.broker.web.application.RepriseApplication;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.console.SessionFilter;
@@ -69,7 +70,7 @@ final class WebDeployment implements AutoCloseable {
 
     WebDeployment(WebSettings settings) throws ServletException {
         this.settings = settings;
-        inject("routing", Broker::routing);
+        inject("lifecycle", broker -> (BrokerLocator) () -> broker); inject("routing", Broker::routing);
         inject("replay", Broker::replay);
         inject("redelivery", Broker::redelivery);
         PathHandler paths = Handlers.path();

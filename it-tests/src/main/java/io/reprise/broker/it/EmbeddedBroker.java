@@ -2,10 +2,10 @@ package io.reprise.broker.it;
 
 import io.reprise.broker.engine.configuration.Configuration;
 import io.reprise.broker.engine.configuration.EngineKeys;
+import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.vpn.EngineBroker;
-import io.reprise.broker.engine.vpn.EngineSettings;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.Credentials;
 import io.reprise.broker.model.definition.DefinitionProblem;

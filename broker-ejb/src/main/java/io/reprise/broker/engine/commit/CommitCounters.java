@@ -21,14 +21,10 @@ public final class CommitCounters {
     final LongAdder unrouted = new LongAdder();
     final LongAdder commits = new LongAdder();
     final LongAdder lost = new LongAdder();
-    private final LongAdder logged = new LongAdder();
-    private final LastMinute loggedLately = new LastMinute();
-    private final LongAdder loggedBytes = new LongAdder();
-    private final LastMinute loggedBytesLately = new LastMinute();
-    private final LongAdder trimmed = new LongAdder();
-    private final LastMinute trimmedLately = new LastMinute();
-    private final LongAdder trimmedBytes = new LongAdder();
-    private final LastMinute trimmedBytesLately = new LastMinute();
+    public final LastMinute logged = new LastMinute();
+    public final LastMinute loggedBytes = new LastMinute();
+    public final LastMinute trimmed = new LastMinute();
+    public final LastMinute trimmedBytes = new LastMinute();
     final LongAdder overQuota = new LongAdder();
     public final LongAdder voidAcks = new LongAdder();
     public final LongAdder promoted = new LongAdder();
@@ -62,18 +58,14 @@ public final class CommitCounters {
                 bytesHere += slot.sizeBytes();
             }
         }
-        logged.add(loggedHere);
-        loggedLately.add(head.lastTimeMillis(), loggedHere);
-        loggedBytes.add(bytesHere);
-        loggedBytesLately.add(head.lastTimeMillis(), bytesHere);
+        logged.add(head.lastTimeMillis(), loggedHere);
+        loggedBytes.add(head.lastTimeMillis(), bytesHere);
     }
 
     /** Messages have left the replay log. */
     void trimmed(long messages, long bytes, long timeMillis) {
-        trimmed.add(messages);
-        trimmedLately.add(timeMillis, messages);
-        trimmedBytes.add(bytes);
-        trimmedBytesLately.add(timeMillis, bytes);
+        trimmed.add(timeMillis, messages);
+        trimmedBytes.add(timeMillis, bytes);
     }
 
     private void replayed(Effect effect) {
@@ -143,45 +135,13 @@ public final class CommitCounters {
         return promotionDiscards.sum();
     }
 
-    /** Messages put into the replay log. */
-    public long logged() {
-        return logged.sum();
-    }
 
-    /** Messages that left it. */
-    public long trimmed() {
-        return trimmed.sum();
-    }
 
-    /** Bytes put into it, as its quota counts them. */
-    public long loggedBytes() {
-        return loggedBytes.sum();
-    }
 
-    /** Bytes that left it. */
-    public long trimmedBytes() {
-        return trimmedBytes.sum();
-    }
 
-    /** Bytes put into it in the last minute. */
-    public long loggedBytesLastMinute(long nowMillis) {
-        return loggedBytesLately.count(nowMillis);
-    }
 
-    /** Bytes that left it in the last minute. */
-    public long trimmedBytesLastMinute(long nowMillis) {
-        return trimmedBytesLately.count(nowMillis);
-    }
 
-    /** Messages put into it in the last minute. */
-    public long loggedLastMinute(long nowMillis) {
-        return loggedLately.count(nowMillis);
-    }
 
-    /** Messages that left it in the last minute. */
-    public long trimmedLastMinute(long nowMillis) {
-        return trimmedLately.count(nowMillis);
-    }
 
     /** Messages refused to their publishers as it had no room ({@code discardReplayLogOverQuota}). */
     public long overQuota() {

@@ -1,9 +1,10 @@
 package io.reprise.broker.engine.commit;
 
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.LongAdder;
 
-/** How often something happened in the last minute, by the second. The committer adds, anyone asks. */
-final class LastMinute {
+/** How often something happened in total and in the last minute. The committer adds, anyone asks. */
+public final class LastMinute {
     private static final int SECONDS = 60;
     private static final long MILLIS = 1_000;
 
@@ -12,7 +13,11 @@ final class LastMinute {
 
     private final AtomicLongArray counts = new AtomicLongArray(SECONDS);
 
-    void add(long timeMillis, long times) {
+    private final LongAdder total = new LongAdder();
+
+public long total() { return total.sum(); }
+
+void add(long timeMillis, long times) {
         if (times == 0) {
             return;
         }
@@ -22,11 +27,11 @@ final class LastMinute {
             counts.set(slot, 0);
             seconds.set(slot, second);
         }
-        counts.addAndGet(slot, times);
+        total.add(times); counts.addAndGet(slot, times);
     }
 
     /** In the second that this is in, and in the 59 before it. */
-    long count(long nowMillis) {
+    public long count(long nowMillis) {
         long after = nowMillis / MILLIS - SECONDS;
         long sum = 0;
         for (int slot = 0; slot < SECONDS; slot++) {

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.commit;
 
+import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.deliver.DeliveryTokens;
 import io.reprise.broker.engine.deliver.DispatchContext;
 import io.reprise.broker.engine.deliver.DispatchTimer;
@@ -45,7 +46,7 @@ public final class VpnCore {
     private final VpnDispatch dispatch;
     private final Intake intake;
     private final Committer committer;
-    private final Settings settings;
+    private final EngineSettings settings;
     private final Overflow overflow;
     private final LogRoom log;
     private final ParkedPublishes parked;
@@ -57,25 +58,6 @@ public final class VpnCore {
     private final CommitListener listener;
     private volatile LiveFeed live = LiveFeed.NONE;
 
-    /**
-     * The core's measures.
-     *
-     * @param publishTimeoutMillis how long a caller waits for an outcome
-     * @param intakeKib how much may wait to be stored
-     * @param promotionKib how much may wait to be promoted
-     * @param cacheBytes how much of the log is kept in memory for reading
-     * @param leastMarkAge how old a delivery must be to be marked with the next entry [LOG.md L24]
-     * @param forcedMarkAge how old it is when an entry is written for its mark alone
-     * @param replayLogWait how long a publish waits for room in the replay log
-     */
-    public record Settings(
-            long publishTimeoutMillis,
-            int intakeKib,
-            int promotionKib,
-            long cacheBytes,
-            Duration leastMarkAge,
-            Duration forcedMarkAge,
-            Duration replayLogWait) {}
 
     public VpnCore(
             VpnStore store,
@@ -83,7 +65,7 @@ public final class VpnCore {
             long originBits,
             EndpointDirectory directory,
             RoutingTable routing,
-            Settings settings,
+            EngineSettings settings,
             Executor wakeUps,
             DispatchTimer timer,
             InstantSource clock,
@@ -203,7 +185,7 @@ public final class VpnCore {
 
     /** Returns how long a caller waits for an outcome. */
     public long timeoutMillis() {
-        return settings.publishTimeoutMillis();
+        return settings.publishTimeout().toMillis();
     }
 
     /** Returns an endpoint, or throws {@code NOT_FOUND}. */
@@ -243,7 +225,7 @@ public final class VpnCore {
 
     /** Puts a change of configuration in; {@code planner} runs on the committer's thread. */
     public PendingOutcome configure(Function<VpnState, ConfigurationPlan> planner) {
-        return offer(new ConfigurationOperation(planner, settings.publishTimeoutMillis()));
+        return offer(new ConfigurationOperation(planner, settings.publishTimeout().toMillis()));
     }
 
     /** Says who hears of what is committed, and tells it what was there before; before the committer runs. Blocks for the database. */
@@ -297,7 +279,7 @@ public final class VpnCore {
      */
     public <T> T atBoundary(Function<VpnState, T> task) {
         BoundaryTask.Result<T> result = new BoundaryTask.Result<>(() -> task.apply(state));
-        return result.get(offer(new BoundaryTask(result::compute, settings.publishTimeoutMillis()))
+        return result.get(offer(new BoundaryTask(result::compute, settings.publishTimeout().toMillis()))
                 .await());
     }
 

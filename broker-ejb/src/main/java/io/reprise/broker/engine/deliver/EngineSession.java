@@ -9,7 +9,6 @@ import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
@@ -194,10 +193,8 @@ final class EngineSession implements DeliverySession {
             }
             return stored;
         } catch (StoreUnavailableException e) {
-            throw new BrokerException(
-                    ErrorCode.DATABASE_UNAVAILABLE,
-                    "message " + msgId + " on " + dispatch.config().label() + " could not be read: " + e.getMessage(),
-                    e);
+            throw e.readFailure(
+                    "message " + msgId + " on " + dispatch.config().label());
         } catch (RuntimeException e) {
             hold(msgId, String.valueOf(e.getMessage()), e);
             return null;

@@ -2,9 +2,9 @@ package io.reprise.broker.engine.lifecycle;
 
 import io.reprise.broker.engine.configuration.Configuration;
 import io.reprise.broker.engine.configuration.EngineKeys;
+import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.vpn.EngineBroker;
-import io.reprise.broker.engine.vpn.EngineSettings;
 import io.reprise.broker.engine.vpn.EngineThreads;
 import io.reprise.broker.model.definition.OnConflict;
 import io.reprise.broker.model.vpn.Broker;

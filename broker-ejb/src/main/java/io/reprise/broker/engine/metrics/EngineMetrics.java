@@ -144,13 +144,7 @@ public final class EngineMetrics {
                     callback.call(sum(points, PushStatistics::unreachedMsgs), vpn, "unreached");
                 }))
                 .register(registry);
-        GaugeWithCallback.builder()
-                .name("reprise_pushing_messages")
-                .help("Messages being posted by REST delivery points now.")
-                .labelNames("vpn")
-                .callback(callback ->
-                        source.forEach((vpn, points) -> callback.call(sum(points, PushStatistics::inFlightMsgs), vpn)))
-                .register(registry);
+        gauge(source, "reprise_pushing_messages", "Messages being posted by REST delivery points now.", points -> sum(points, PushStatistics::inFlightMsgs));
     }
 
     private static long sum(List<PushStatistics> points, ToLongFunction<PushStatistics> figure) {
@@ -163,12 +157,7 @@ public final class EngineMetrics {
      * @param refused asked at each scrape
      */
     public void clockRefused(Source<Boolean> refused) {
-        GaugeWithCallback.builder()
-                .name("reprise_clock_refused")
-                .help("1 while the broker ignores a clock jump that the database does not confirm.")
-                .labelNames("vpn")
-                .callback(callback -> refused.forEach((vpn, holds) -> callback.call(holds ? 1 : 0, vpn)))
-                .register(registry);
+        gauge(refused, "reprise_clock_refused", "1 while the broker ignores a clock jump that the database does not confirm.", holds -> holds ? 1 : 0);
     }
 
     /**
@@ -177,12 +166,7 @@ public final class EngineMetrics {
      * @param operations asked at each scrape
      */
     public void waitingOperations(Source<Integer> operations) {
-        GaugeWithCallback.builder()
-                .name("reprise_waiting_operations")
-                .help("Publishes, settlements and changes that wait for the committer.")
-                .labelNames("vpn")
-                .callback(callback -> operations.forEach((vpn, count) -> callback.call(count, vpn)))
-                .register(registry);
+        gauge(operations, "reprise_waiting_operations", "Publishes, settlements and changes that wait for the committer.", count -> count);
     }
 
     <T> void counter(Source<T> source, String name, String help, ToDoubleFunction<T> value) {

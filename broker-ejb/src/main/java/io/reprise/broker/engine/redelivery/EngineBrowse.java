@@ -9,8 +9,6 @@ import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.StoredMessage;
-import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
@@ -87,10 +85,8 @@ final class EngineBrowse implements Browse {
         try {
             return read(step);
         } catch (StoreUnavailableException e) {
-            throw new BrokerException(
-                    ErrorCode.DATABASE_UNAVAILABLE,
-                    "message " + step.msgId() + " could not be read: " + e.getMessage(),
-                    e);
+            throw e.readFailure(
+                    "message " + step.msgId());
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "message " + step.msgId() + " can't be browsed", e);
             return null;

@@ -169,10 +169,8 @@ final class EngineMessages implements EndpointMessages {
         try {
             return work.get();
         } catch (StoreUnavailableException e) {
-            throw new BrokerException(
-                    ErrorCode.DATABASE_UNAVAILABLE,
-                    "messages of " + EndpointConfig.label(kind, name) + " could not be read: " + e.getMessage(),
-                    e);
+            throw e.readFailure(
+                    "messages of " + EndpointConfig.label(kind, name));
         }
     }
 }

@@ -67,15 +67,15 @@ final class EngineReplayLog implements ReplayLog {
                 figures.newestMsgId(),
                 figures.newestTimeMillis(),
                 work.config().createdMillis(),
-                counters.logged(),
-                counters.trimmed(),
+                counters.logged.total(),
+                counters.trimmed.total(),
                 counters.overQuota(),
-                counters.loggedLastMinute(nowMillis),
-                counters.trimmedLastMinute(nowMillis),
-                counters.loggedBytes(),
-                counters.trimmedBytes(),
-                counters.loggedBytesLastMinute(nowMillis),
-                counters.trimmedBytesLastMinute(nowMillis));
+                counters.logged.count(nowMillis),
+                counters.trimmed.count(nowMillis),
+                counters.loggedBytes.total(),
+                counters.trimmedBytes.total(),
+                counters.loggedBytes.count(nowMillis),
+                counters.trimmedBytes.count(nowMillis));
     }
 
     @Override
@@ -172,8 +172,7 @@ final class EngineReplayLog implements ReplayLog {
         try {
             return read.get();
         } catch (StoreUnavailableException e) {
-            throw new BrokerException(
-                    ErrorCode.DATABASE_UNAVAILABLE, "the replay log could not be read: " + e.getMessage(), e);
+            throw e.readFailure( "the replay log");
         }
     }
 

@@ -28,12 +28,9 @@ final class AlarmWatch implements Duty {
     private long oldestPreparedCommitNo;
     private Instant oldestPreparedSince = Instant.EPOCH;
 
-    /** @param databaseFault why the database can't be used; empty if it can */
-    AlarmWatch(VpnLife life, Alarms alarms, Supplier<String> databaseFault, InstantSource clock) {
-        this(life, alarms, databaseFault, clock, Limits.USUAL);
-    }
 
-    AlarmWatch(VpnLife life, Alarms alarms, Supplier<String> databaseFault, InstantSource clock, Limits limits) {
+    /** @param databaseFault why the database cannot be used; empty if it can */
+AlarmWatch(VpnLife life, Alarms alarms, Supplier<String> databaseFault, InstantSource clock, Limits limits) {
         this.limits = limits;
         this.life = life;
         this.alarms = alarms;

@@ -4,6 +4,7 @@ import io.reprise.broker.engine.change.ConfigurationDraft;
 import io.reprise.broker.engine.change.VpnSteps;
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.DispatchCounters;
 import io.reprise.broker.engine.deliver.DispatchTotals;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.FeatureHost;
@@ -16,6 +17,7 @@ import io.reprise.broker.engine.routing.EngineEndpoints;
 import io.reprise.broker.engine.routing.EngineTransactions;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnFigures;
+import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -201,55 +203,18 @@ final class EngineAdministration extends EngineEndpoints implements VpnAdministr
     public VpnStatistics statistics() {
         Tenure tenure = life.tenureOrNull();
         CommitCounters counters = life.counters();
-        if (tenure == null) {
-            return new VpnStatistics(
-                    life.status().name(),
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    counters.published(),
-                    counters.rejected(),
-                    counters.duplicates(),
-                    counters.unrouted(),
-                    counters.lost(),
-                    counters.commits(),
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    counters.startedReplays(),
-                    counters.completedReplays(),
-                    counters.failedReplays(),
-                    counters.replayedMessages(),
-                    counters.voidAcks(),
-                    0,
-                    0);
-        }
-        VpnFigures figures = tenure.core().figures();
-        DispatchTotals totals = tenure.core().dispatch().totals();
+        
+        VpnFigures figures = tenure == null ? VpnFigures.of(new VpnState()) : tenure.core().figures();
+        DispatchTotals totals = tenure == null ? new DispatchTotals(0, 0, 0, 0, 0, new DispatchCounters()) : tenure.core().dispatch().totals();
         return new VpnStatistics(
                 life.status().name(),
-                tenure.store().epoch(),
+                tenure == null ? 0 : tenure.store().epoch(),
                 figures.lastCommitNo(),
                 figures.lastMsgId(),
-                tenure.durableTailFrom(),
+                tenure == null ? 0 : tenure.durableTailFrom(),
                 figures.spooledMessages(),
                 figures.spooledBytes(),
-                tenure.core().directory().vpn().settings().maxSpoolBytes(),
+                tenure == null ? 0 : tenure.core().directory().vpn().settings().maxSpoolBytes(),
                 figures.logEntries(),
                 figures.preparedBranches(),
                 counters.published(),
@@ -275,8 +240,8 @@ final class EngineAdministration extends EngineEndpoints implements VpnAdministr
                 counters.failedReplays(),
                 counters.replayedMessages(),
                 counters.voidAcks(),
-                tenure.checkpointLagEntries(),
-                tenure.core().committerBusy().toMillis());
+                tenure == null ? 0 : tenure.checkpointLagEntries(),
+                tenure == null ? 0 : tenure.core().committerBusy().toMillis());
     }
 
     @Override

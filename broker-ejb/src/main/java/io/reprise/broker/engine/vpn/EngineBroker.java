@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.duty.SteadyDuty;
 import io.reprise.broker.engine.endpoint.VpnConfig;
 import io.reprise.broker.engine.feature.FeatureHost;

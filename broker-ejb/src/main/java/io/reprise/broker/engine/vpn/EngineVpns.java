@@ -156,7 +156,7 @@ final class EngineVpns {
     }
 
     private @Nullable ScheduledFuture<?> watchAlarms(VpnLife life) {
-        AlarmWatch watch = new AlarmWatch(life, alarms, databaseTrouble, parts.clock());
+        AlarmWatch watch = new AlarmWatch(life, alarms, databaseTrouble, parts.clock(), AlarmWatch.Limits.USUAL);
         SteadyDuty duty = new SteadyDuty("alarm watch of VPN '" + life.vpn() + "'", watch);
         long millis = parts.settings().dutyInterval().toMillis();
         try {

@@ -119,7 +119,7 @@ final class SpoolAlarms {
         long quotaBytes = log.settings().maxSpoolBytes();
         long usedBytes = core.figures().replayLog().usageBytes();
         boolean before = alarms.holds(AlarmCode.REPLAY_LOG_FILLING, life.vpn(), log.name());
-        boolean isTrimmed = life.counters().trimmedLastMinute(clock.millis()) > 0;
+        boolean isTrimmed = life.counters().trimmed.count(clock.millis()) > 0;
         return REPLAY_LOG.isOver(usedBytes, quotaBytes, before || isTrimmed)
                 ? Map.of(log.name(), QuotaLine.used(usedBytes, quotaBytes))
                 : Map.of();

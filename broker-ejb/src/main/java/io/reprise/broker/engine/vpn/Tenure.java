@@ -4,6 +4,7 @@ import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.CommitListener;
 import io.reprise.broker.engine.commit.CoreEnd;
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.duty.Checkpointer;
 import io.reprise.broker.engine.duty.Compactor;
 import io.reprise.broker.engine.duty.Duty;
@@ -91,14 +92,7 @@ final class Tenure implements VpnEpoch {
                 originBits,
                 directory,
                 routing,
-                new VpnCore.Settings(
-                        settings.publishTimeout().toMillis(),
-                        settings.intakeKib(),
-                        settings.promotionKib(),
-                        settings.cacheBytes(),
-                        settings.leastMarkAge(),
-                        settings.forcedMarkAge(),
-                        settings.replayLogWait()),
+                settings,
                 threads.wakeUps(),
                 threads.timer(),
                 clock,

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.store.DatabaseOptions;
-import io.reprise.broker.engine.vpn.EngineSettings;
 import io.reprise.broker.model.documentation.CheckedInDocument;
 import io.reprise.broker.model.documentation.MarkdownTable;
 import io.reprise.broker.model.error.BrokerException;

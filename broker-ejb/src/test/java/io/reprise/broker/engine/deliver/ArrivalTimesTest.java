@@ -3,7 +3,7 @@ package io.reprise.broker.engine.deliver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.log.BodyLocation;
-import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.log.TestSlots;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ArrivalTimesTest {
     private final ArrivalTimes times = new ArrivalTimes(
             msgId -> null,
-            msgId -> new MessageSlot(msgId, "t", 1, 4, true, false, msgId * 1_000, 0, List.of(), BodyLocation.NOWHERE));
+            msgId -> TestSlots.published(msgId, "t", 1, 4, true, false, msgId * 1_000, 0, List.of(), BodyLocation.NOWHERE));
 
     @Test
     void followsTheFirstMessage() {

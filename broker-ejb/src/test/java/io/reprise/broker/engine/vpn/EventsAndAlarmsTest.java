@@ -31,7 +31,7 @@ class EventsAndAlarmsTest {
     private final TestVpn broker = TestVpn.start();
     private final Alarms alarms = new Alarms();
     private String databaseFault = "";
-    private final AlarmWatch watch = new AlarmWatch(broker.life, alarms, () -> databaseFault, broker.clock);
+    private final AlarmWatch watch = new AlarmWatch(broker.life, alarms, () -> databaseFault, broker.clock, AlarmWatch.Limits.USUAL);
 
     @AfterEach
     void close() {

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.vpn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.TransactionState;

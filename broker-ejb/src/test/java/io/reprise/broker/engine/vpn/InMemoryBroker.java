@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.store.InMemoryVpnCatalog;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.management.VpnAdministration;

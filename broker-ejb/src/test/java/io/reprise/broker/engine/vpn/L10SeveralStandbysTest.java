@@ -3,6 +3,7 @@ package io.reprise.broker.engine.vpn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.CommitCounters;
+import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;

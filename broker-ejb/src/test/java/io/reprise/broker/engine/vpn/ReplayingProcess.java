@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.commit.CommitCounters;
+import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.log.Effect;

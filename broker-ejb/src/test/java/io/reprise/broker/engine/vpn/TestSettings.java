@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.engine.configuration.EngineSettings;
 import java.time.Duration;
 
 /** Builds engine settings for tests, including values outside the configurable ranges. */

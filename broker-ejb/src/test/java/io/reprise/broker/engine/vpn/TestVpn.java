@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.duty.Checkpointer;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.live.LiveStore;

@@ -6,6 +6,8 @@ import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.reprise.broker.engine.duty.SteadyDuty;
+import io.reprise.broker.engine.redelivery.ExpirySweeper;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -167,13 +169,13 @@ class TimeToLiveTest {
         broker.publish(message("b", Duration.ofSeconds(5)));
         broker.clock.advance(Duration.ofSeconds(5));
         broker.rows().failNext(InMemoryVpnStore.Call.READ, InMemoryVpnStore.Fault.NOT_DONE);
-        broker.duties.runAll();
+        Runnable sweep = new SteadyDuty("expiry", new ExpirySweeper(broker.core(), broker.clock)); sweep.run();
 
         broker.rows().refuseNextAppend("disk full");
-        broker.duties.runAll();
+        sweep.run();
         assertThat(broker.spooled("q")).isEqualTo(2);
 
-        broker.duties.runAll();
+        sweep.run();
         assertThat(broker.spooled("q")).isZero();
     }
 

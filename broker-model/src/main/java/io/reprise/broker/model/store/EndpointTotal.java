@@ -59,10 +59,6 @@ public class EndpointTotal extends CheckpointRow {
         return generation;
     }
 
-    /** Messages spooled. */
-    public long msgCount() {
-        return msgCount;
-    }
 
     /** Their bytes. */
     public long sizeBytes() {

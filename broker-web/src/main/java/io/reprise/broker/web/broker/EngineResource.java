@@ -1,5 +1,7 @@
 package io.reprise.broker.web.broker;
 
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.BrokerLocator;
 import io.reprise.broker.model.vpn.Redelivery;
 import io.reprise.broker.model.vpn.Replay;
 import io.reprise.broker.model.vpn.Routing;
@@ -23,7 +25,12 @@ public class EngineResource {
     @EJB(lookup = Redelivery.JNDI_NAME)
     protected Redelivery redelivery;
 
-    /** Has the container inject resources that the application constructed itself. */
+    @EJB(lookup = BrokerLocator.JNDI_NAME) private BrokerLocator lifecycle;
+
+/** Returns the broker, for operations that belong to none of the three features. */
+protected final Broker broker() { return lifecycle.broker(); }
+
+/** Has the container inject resources that the application constructed itself. */
     public static void inject(Collection<Object> resources) {
         BeanManager beans = CDI.current().getBeanManager();
         InjectionTarget<EngineResource> target = beans.getInjectionTargetFactory(

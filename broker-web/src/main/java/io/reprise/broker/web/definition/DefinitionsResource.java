@@ -7,7 +7,7 @@ import io.reprise.broker.model.definition.ImportPlan;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.json.JsonText;
@@ -42,22 +42,18 @@ import java.util.function.Supplier;
  */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
-public final class DefinitionsResource {
+public final class DefinitionsResource extends EngineResource {
     private static final String OF_ALL = "config/definitions";
     private static final String OF_VPN = "config/msgVpns/{vpn}/definitions";
 
-    private final BrokerSource source;
 
-    public DefinitionsResource(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @Path(OF_ALL)
     @Conditional
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@Context UriInfo uri, @Context Request request, @Context HttpHeaders headers) {
-        Broker broker = source.broker();
+        Broker broker = broker();
         return answer(
                 new SempCall(request.getMethod(), uri),
                 conditions(headers),
@@ -76,7 +72,7 @@ public final class DefinitionsResource {
         return answer(
                 new SempCall(request.getMethod(), uri),
                 conditions(headers),
-                () -> source.broker().definitions().export(List.of(vpn)));
+                () -> broker().definitions().export(List.of(vpn)));
     }
 
     private static Preconditions conditions(HttpHeaders headers) {
@@ -157,7 +153,7 @@ public final class DefinitionsResource {
             InputStream json,
             Consumer<DefinitionsDocument> check,
             Function<Broker, List<String>> vpns) {
-        Broker broker = source.broker();
+        Broker broker = broker();
         Problems problems = new Problems();
         ImportQuery query = ImportQuery.read(call.parameters(), problems);
         DefinitionsDocument document =

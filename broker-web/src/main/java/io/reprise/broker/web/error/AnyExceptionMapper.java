@@ -3,37 +3,26 @@ package io.reprise.broker.web.error;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.web.broker.EngineResource;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /** Answers a fault of ours: the log gets the cause under a number, the caller the number alone. */
-public final class AnyExceptionMapper implements ExceptionMapper<Throwable> {
+public final class AnyExceptionMapper extends ErrorMapper implements ExceptionMapper<Throwable> {
     private static final System.Logger LOG = SafeLogger.of(AnyExceptionMapper.class);
 
-    @Context
-    private @Nullable UriInfo uri;
 
-    @Context
-    private @Nullable Request request;
 
     @Override
     public Response toResponse(Throwable fault) {
         String incident = UUID.randomUUID().toString();
-        String method = RequestFacts.method(request);
-        UriInfo requestUri = RequestFacts.uri(uri);
+        String method = request.getMethod();
         if (EngineResource.isUnavailable(fault)) {
-            return ErrorAnswers.of(ErrorCode.VPN_DOWN, "The broker is not running in this server", method, requestUri);
+            return answer(ErrorCode.VPN_DOWN, "The broker is not running in this server");
         }
-        LOG.log(System.Logger.Level.ERROR, "incident " + incident + ": " + method + " " + requestUri.getPath(), fault);
-        return ErrorAnswers.of(
+        LOG.log(System.Logger.Level.ERROR, "incident " + incident + ": " + method + " " + uri.getPath(), fault);
+        return answer(
                 ErrorCode.INTERNAL_ERROR,
-                "a fault of the broker; its log has the cause under incident " + incident,
-                method,
-                requestUri);
+                "a fault of the broker; its log has the cause under incident " + incident);
     }
 }

@@ -2,21 +2,13 @@ package io.reprise.broker.web.error;
 
 import io.reprise.broker.model.error.ErrorCode;
 import jakarta.ws.rs.WebApplicationException;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import jakarta.ws.rs.ext.ExceptionMapper;
-import org.jspecify.annotations.Nullable;
 
 /** Answers what the HTTP layer itself refused, in our shapes; its own texts, which name classes and patterns, are not shown. */
-public final class HttpExceptionMapper implements ExceptionMapper<WebApplicationException> {
-    @Context
-    private @Nullable UriInfo uri;
+public final class HttpExceptionMapper extends ErrorMapper implements ExceptionMapper<WebApplicationException> {
 
-    @Context
-    private @Nullable Request request;
 
     @Override
     public Response toResponse(WebApplicationException refusal) {
@@ -25,12 +17,11 @@ public final class HttpExceptionMapper implements ExceptionMapper<WebApplication
             return original;
         }
         HttpStatusText words = HttpStatusText.of(original.getStatus());
-        String method = RequestFacts.method(request);
-        UriInfo requestUri = RequestFacts.uri(uri);
+        String method = request.getMethod();
         String allow = original.getHeaderString(HttpHeaders.ALLOW);
-        String text = method + " " + requestUri.getRequestUri().getRawPath() + ": " + words.text()
+        String text = method + " " + uri.getRequestUri().getRawPath() + ": " + words.text()
                 + (allow == null ? "" : "; allowed: " + allow);
-        Response answer = ErrorAnswers.of(words.code(), original.getStatus(), text, method, requestUri);
+        Response answer = ErrorAnswers.of(words.code(), original.getStatus(), text, method, uri);
         return allow == null
                 ? answer
                 : Response.fromResponse(answer).header(HttpHeaders.ALLOW, allow).build();

@@ -1,6 +1,6 @@
 package io.reprise.broker.web.health;
 
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.security.Roles;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.GET;
@@ -11,21 +11,17 @@ import java.io.IOException;
 
 /** Every metric of the broker as Prometheus text (spec 5.6). */
 @Path("metrics")
-public final class MetricsResource {
+public final class MetricsResource extends EngineResource {
     /** Prometheus text format 0.0.4. */
     static final String PROMETHEUS_TEXT = "text/plain;version=0.0.4;charset=utf-8";
 
-    private final BrokerSource source;
 
-    public MetricsResource(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response metrics() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        source.broker().writeMetrics(out);
+        broker().writeMetrics(out);
         return Response.ok(out.toByteArray()).type(PROMETHEUS_TEXT).build();
     }
 }

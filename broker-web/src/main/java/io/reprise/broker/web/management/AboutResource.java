@@ -1,6 +1,6 @@
 package io.reprise.broker.web.management;
 
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
@@ -23,7 +23,7 @@ import java.util.TreeMap;
 /** Describes the API and the caller's access to it. SEMP tools read this before anything else. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
-public final class AboutResource {
+public final class AboutResource extends EngineResource {
     /** The SEMP version whose names are used. VMR is SEMP's word for a software broker, and the Terraform provider requires it. */
     private static final Map<String, Object> API = new TreeMap<>(Map.of("platform", "VMR", "sempVersion", "2.36"));
 
@@ -35,11 +35,7 @@ public final class AboutResource {
     static final Columns VPN_COLUMNS =
             Columns.none().and(VpnCall.VPN_NAME, String.class).and("accessLevel", String.class);
 
-    private final BrokerSource source;
 
-    public AboutResource(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @Path(ABOUT)
@@ -72,7 +68,7 @@ public final class AboutResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response vpns(@BeanParam VpnCall call, @Context SecurityContext caller) {
         String level = caller.isUserInRole(Roles.ADMIN) ? "read-write" : "read-only";
-        List<Row> rows = source.broker().vpnNames().stream()
+        List<Row> rows = broker().vpnNames().stream()
                 .map(name -> new Row(name, Map.of(VpnCall.VPN_NAME, name, "accessLevel", level), Map.of()))
                 .toList();
         return ListQuery.answer(call.semp(), new RowListing(VPN_COLUMNS, rows));

@@ -5,16 +5,36 @@ import io.reprise.broker.web.semp.Listing;
 import io.reprise.broker.web.semp.Row;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** A collection that is small and whole in memory. */
-public record RowListing(Columns columns, List<Row> rows) implements Listing {
-    public RowListing {
-        rows = rows.stream().sorted(Comparator.comparing(Row::name)).toList();
+/**
+ * A small collection that is read when the query is known to be right: a wrong query of what does not exist is told what is wrong with the
+ * query. Of one request; not thread-safe.
+ */
+public final class RowListing implements Listing {
+    private final Columns columns;
+    private final Supplier<List<Row>> source;
+    private @Nullable List<Row> rows;
+
+    /** @param source asked once; may throw NOT_FOUND */
+    public RowListing(Columns columns, Supplier<List<Row>> source) {
+        this.columns = columns;
+        this.source = source;
+    }
+
+public RowListing(Columns columns, List<Row> rows) { this(columns, () -> rows); }
+
+private List<Row> rows() { if (rows == null) { rows = source.get().stream().sorted(Comparator.comparing(Row::name)).toList(); } return rows; }
+
+    @Override
+    public Columns columns() {
+        return columns;
     }
 
     @Override
     public Piece after(String afterName, int limit) {
-        List<Row> piece = rows.stream()
+        List<Row> piece = rows().stream()
                 .filter(row -> row.name().compareTo(afterName) > 0)
                 .limit(limit)
                 .toList();
@@ -22,8 +42,10 @@ public record RowListing(Columns columns, List<Row> rows) implements Listing {
         return new Piece(piece, lastName, piece.size() < limit);
     }
 
+
+
     @Override
     public int total() {
-        return rows.size();
+        return rows().size();
     }
 }

@@ -1,10 +1,10 @@
 package io.reprise.broker.it.bench;
 
 import io.reprise.broker.engine.configuration.Configuration;
+import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.vpn.EngineBroker;
-import io.reprise.broker.engine.vpn.EngineSettings;
 import io.reprise.broker.engine.vpn.EngineThreads;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.model.delivery.BindRequest;

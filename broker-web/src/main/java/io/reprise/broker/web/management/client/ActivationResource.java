@@ -5,7 +5,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ActivationView;
 import io.reprise.broker.model.management.Activations;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.ActionBody;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
@@ -33,7 +33,7 @@ import java.util.Map;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
-public final class ActivationResource {
+public final class ActivationResource extends EngineResource {
     private static final String COLLECTION = "monitor/msgVpns/{vpn}/activations";
     private static final String ACTION = "action/msgVpns/{vpn}/activations/{name}/{action}";
     public static final Columns COLUMNS = Columns.none()
@@ -49,11 +49,7 @@ public final class ActivationResource {
             .and("deliveredMsgs", Long.class)
             .and("failedMsgs", Long.class);
 
-    private final BrokerSource source;
 
-    public ActivationResource(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @Path(COLLECTION)
@@ -98,7 +94,7 @@ public final class ActivationResource {
     }
 
     private Activations activations(String vpn) {
-        Broker broker = source.broker();
+        Broker broker = broker();
         broker.vpn(vpn);
         return broker.shared(Activations.class, Activations::new);
     }

@@ -5,7 +5,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeValues;
 import io.reprise.broker.model.settings.SempDefaults;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.management.ConfigBody;
 import io.reprise.broker.web.management.RowListing;
@@ -37,7 +37,7 @@ import java.util.Map;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
-public final class ClientProfiles {
+public final class ClientProfiles extends EngineResource {
     private static final String NAME = "clientProfileName";
     private static final String DEFAULT = "default";
     private static final String READ = "{api:config|monitor}/msgVpns/{vpn}/clientProfiles";
@@ -50,11 +50,7 @@ public final class ClientProfiles {
             .and(NAME, String.class)
             .andLike(VALUES);
 
-    private final BrokerSource source;
 
-    public ClientProfiles(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @Path(READ)
@@ -104,7 +100,7 @@ public final class ClientProfiles {
     }
 
     private Row row(VpnCall call, String api, String name) {
-        String vpn = source.broker().administration(call.vpn()).vpnName();
+        String vpn = broker().administration(call.vpn()).vpnName();
         if (!name.equals(DEFAULT)) {
             throw new BrokerException(
                     ErrorCode.NOT_FOUND, "client profile '" + name + "' of VPN '" + vpn + "' does not exist");

@@ -2,8 +2,8 @@ package io.reprise.broker.web.management.client;
 
 import io.reprise.broker.model.management.ClientView;
 import io.reprise.broker.model.management.VpnAdministration;
-import io.reprise.broker.web.broker.BrokerSource;
-import io.reprise.broker.web.management.LateRows;
+import io.reprise.broker.web.broker.EngineResource;
+import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.Columns;
@@ -25,7 +25,7 @@ import java.util.Map;
 /** The clients of a VPN on this server, and what each has done (spec 1.5, 5.1). Times are unix seconds. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
-public final class ClientResource {
+public final class ClientResource extends EngineResource {
     static final String CLIENT_NAME = "clientName";
     static final String CLIENT_USERNAME = "clientUsername";
 
@@ -51,11 +51,7 @@ public final class ClientResource {
             .and("demotedMsgs", Long.class)
             .and("directDiscards", Long.class);
 
-    private final BrokerSource source;
 
-    public ClientResource(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @Path(COLLECTION)
@@ -63,7 +59,7 @@ public final class ClientResource {
     public Response list(@BeanParam VpnCall call) {
         return ListQuery.answer(
                 call.semp(),
-                new LateRows(
+                new RowListing(
                         COLUMNS,
                         () -> administration(call).clients().stream()
                                 .map(client -> row(call, client))
@@ -79,7 +75,7 @@ public final class ClientResource {
     }
 
     private VpnAdministration administration(VpnCall call) {
-        return source.broker().administration(call.vpn());
+        return broker().administration(call.vpn());
     }
 
     private static Row row(VpnCall call, ClientView client) {

@@ -6,7 +6,7 @@ import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.wire.ConnectionView;
 import io.reprise.broker.model.wire.ListenerView;
 import io.reprise.broker.model.wire.WireRegistry;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.ActionBody;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 /** The AMQP and MQTT listeners of this server, and a VPN's connections to them. Times are Unix seconds. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
-public final class ConnectionResource {
+public final class ConnectionResource extends EngineResource {
     public static final Columns LISTENER_COLUMNS = Columns.none()
             .and("protocol", String.class)
             .and("tlsEnabled", Boolean.class)
@@ -55,11 +55,7 @@ public final class ConnectionResource {
             .and("receivedBytes", Long.class)
             .and("sentBytes", Long.class);
 
-    private final BrokerSource source;
 
-    public ConnectionResource(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @Path("monitor/msgVpns/{vpn}/listeners")
@@ -106,7 +102,7 @@ public final class ConnectionResource {
     }
 
     private WireRegistry registry(VpnCall call) {
-        Broker broker = source.broker();
+        Broker broker = broker();
         broker.vpn(call.vpn());
         return broker.shared(WireRegistry.class, WireRegistry::new);
     }

@@ -3,8 +3,8 @@ package io.reprise.broker.web.management.client;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.FlowView;
-import io.reprise.broker.web.broker.BrokerSource;
-import io.reprise.broker.web.management.LateRows;
+import io.reprise.broker.web.broker.EngineResource;
+import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.management.endpoint.EndpointCollection;
@@ -28,16 +28,12 @@ import java.util.Map;
 /** The flows of an endpoint, SEMP's {@code txFlows}: who consumes from it, and how it gets on (spec 5.1). Times are unix seconds. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
-public final class FlowResource {
+public final class FlowResource extends EngineResource {
     private static final String SEGMENT = "txFlows";
     private static final String COLLECTION =
             "monitor/msgVpns/{vpn}/{collection:queues|topicEndpoints}/{name}/" + SEGMENT;
 
-    private final BrokerSource source;
 
-    public FlowResource(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @Path(COLLECTION)
@@ -45,7 +41,7 @@ public final class FlowResource {
     public Response list(@BeanParam EndpointCall call) {
         return ListQuery.answer(
                 call.semp(),
-                new LateRows(
+                new RowListing(
                         columns(call.collection()),
                         () -> flows(call).stream().map(flow -> row(call, flow)).toList()));
     }
@@ -64,7 +60,7 @@ public final class FlowResource {
     }
 
     private List<FlowView> flows(EndpointCall call) {
-        return source.broker().administration(call.vpn()).flows(call.kind(), call.name());
+        return broker().administration(call.vpn()).flows(call.kind(), call.name());
     }
 
     public static Columns columns(EndpointCollection collection) {

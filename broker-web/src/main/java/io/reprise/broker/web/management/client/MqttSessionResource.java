@@ -4,9 +4,9 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.mqtt.MqttSessionView;
 import io.reprise.broker.model.mqtt.MqttSessions;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.ActionBody;
-import io.reprise.broker.web.management.LateRows;
+import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.Columns;
@@ -33,7 +33,7 @@ import java.util.Map;
 /** Lists and deletes the MQTT sessions of a VPN. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
-public final class MqttSessionResource {
+public final class MqttSessionResource extends EngineResource {
     public static final Columns COLUMNS = Columns.none()
             .and(VpnCall.VPN_NAME, String.class)
             .and("mqttSessionClientId", String.class)
@@ -55,11 +55,7 @@ public final class MqttSessionResource {
 
     private static final String COLLECTION = "msgVpns/{vpn}/mqttSessions";
 
-    private final BrokerSource source;
 
-    public MqttSessionResource(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @Path("monitor/" + COLLECTION)
@@ -67,7 +63,7 @@ public final class MqttSessionResource {
     public Response list(@BeanParam VpnCall call) {
         return ListQuery.answer(
                 call.semp(),
-                new LateRows(
+                new RowListing(
                         COLUMNS,
                         () -> sessions().list(call.vpn()).stream()
                                 .map(session -> row(call, session))
@@ -89,7 +85,7 @@ public final class MqttSessionResource {
     public Response subscriptions(@BeanParam VpnCall call, @PathParam("clientId") String clientId) {
         return ListQuery.answer(
                 call.semp(),
-                new LateRows(
+                new RowListing(
                         SUBSCRIPTION_COLUMNS,
                         () -> find(call, clientId).subscriptions().stream()
                                 .map(filter -> row(call, filter))
@@ -109,7 +105,7 @@ public final class MqttSessionResource {
     }
 
     private MqttSessions sessions() {
-        return MqttSessions.of(source.broker());
+        return MqttSessions.of(broker());
     }
 
     private MqttSessionView find(VpnCall call, String clientId) {

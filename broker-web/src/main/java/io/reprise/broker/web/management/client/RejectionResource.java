@@ -1,8 +1,8 @@
 package io.reprise.broker.web.management.client;
 
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.web.broker.BrokerSource;
-import io.reprise.broker.web.management.LateRows;
+import io.reprise.broker.web.broker.EngineResource;
+import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.Columns;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 /** Messages refused to their publishers, by reason: of a VPN since the broker started, of a client since it was first seen (spec 1.5). */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
-public final class RejectionResource {
+public final class RejectionResource extends EngineResource {
     static final String REJECTED = "rejectedMsgs";
 
     public static final Columns COLUMNS = Columns.none()
@@ -31,11 +31,7 @@ public final class RejectionResource {
             .and("reason", String.class)
             .and(REJECTED, Long.class);
 
-    private final BrokerSource source;
 
-    public RejectionResource(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @Path("monitor/msgVpns/{vpn}/rejections")
@@ -43,7 +39,7 @@ public final class RejectionResource {
     public Response ofVpn(@BeanParam VpnCall call) {
         return list(
                 call,
-                () -> source.broker().administration(call.vpn()).rejections(),
+                () -> broker().administration(call.vpn()).rejections(),
                 call.link("monitor", "rejections"));
     }
 
@@ -53,14 +49,14 @@ public final class RejectionResource {
     public Response ofClient(@BeanParam VpnCall call, @PathParam("client") String client) {
         return list(
                 call,
-                () -> source.broker().administration(call.vpn()).client(client).rejections(),
+                () -> broker().administration(call.vpn()).client(client).rejections(),
                 call.link("monitor", "clients", client, "rejections"));
     }
 
     private static Response list(VpnCall call, Supplier<Map<ErrorCode, Long>> rejections, String link) {
         return ListQuery.answer(
                 call.semp(),
-                new LateRows(
+                new RowListing(
                         COLUMNS,
                         () -> rejections.get().entrySet().stream()
                                 .map(entry -> row(call.vpn(), entry.getKey(), entry.getValue(), link))

@@ -6,7 +6,6 @@ import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.management.Statistic;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.management.VpnTraffic;
-import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.Figures;
 import io.reprise.broker.web.security.Roles;
@@ -31,18 +30,14 @@ import java.util.Objects;
 public final class MonitorEndpoints extends EngineResource {
     private static final String COLLECTION = "monitor/msgVpns/{vpn}/{collection:queues|topicEndpoints}";
 
-    private final BrokerSource source;
 
-    public MonitorEndpoints(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam EndpointCall call) {
         VpnEndpoints vpn = routing.endpoints(call.management());
-        VpnTraffic traffic = source.broker().administration(call.vpn()).traffic();
+        VpnTraffic traffic = broker().administration(call.vpn()).traffic();
         EndpointListing all =
                 new EndpointListing(vpn, call.kind(), columns(call), view -> row(call, vpn, traffic, view));
         return ListQuery.answer(
@@ -57,7 +52,7 @@ public final class MonitorEndpoints extends EngineResource {
     public Response read(@BeanParam EndpointCall call) {
         ObjectQuery query = ObjectQuery.read(call.semp(), columns(call));
         VpnEndpoints vpn = routing.endpoints(call.management());
-        VpnTraffic traffic = source.broker().administration(call.vpn()).traffic();
+        VpnTraffic traffic = broker().administration(call.vpn()).traffic();
         return query.answer(row(call, vpn, traffic, call.existing(vpn))).build();
     }
 

@@ -5,7 +5,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.ActionBody;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.security.Roles;
@@ -28,15 +28,11 @@ import java.io.InputStream;
 /** The snapshots of a VPN's subjects, searched and deleted (spec 3.1, 5.1). */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
-public final class Snapshots {
+public final class Snapshots extends EngineResource {
     private static final String COLLECTION = "monitor/msgVpns/{vpn}/" + SnapshotListing.SEGMENT;
     private static final String ACTION = "action/msgVpns/{vpn}/" + SnapshotListing.SEGMENT + "/{subject}/delete";
 
-    private final BrokerSource source;
 
-    public Snapshots(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @Path(COLLECTION)
@@ -76,14 +72,14 @@ public final class Snapshots {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response delete(@BeanParam VpnCall call, @PathParam("subject") String subject, InputStream json) {
         ActionBody.requireEmpty(call.semp(), json);
-        if (!source.broker().vpn(call.vpn()).live().deleteSnapshot(TopicName.of(subject))) {
+        if (!broker().vpn(call.vpn()).live().deleteSnapshot(TopicName.of(subject))) {
             throw missing(call.vpn(), subject);
         }
         return SempAnswers.done(call.semp());
     }
 
     private SnapshotListing listing(VpnCall call) {
-        Broker broker = source.broker();
+        Broker broker = broker();
         return new SnapshotListing(
                 call, broker.vpn(call.vpn()), broker.administration(call.vpn()), call.showsPayloads());
     }

@@ -6,7 +6,7 @@ import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.settings.AttributeValues;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.json.JsonText;
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
-public final class ConfigObjects {
+public final class ConfigObjects extends EngineResource {
     private static final String READ = "{api:config|monitor}/msgVpns/{vpn}/";
     private static final String WRITE = "config/msgVpns/{vpn}/";
     private static final String COLLECTION = "{collection:aclProfiles|clientUsernames|restDeliveryPoints}";
@@ -53,11 +53,7 @@ public final class ConfigObjects {
     private static final String OWNED_OBJECT = OWNED + "/{name}";
     private static final String CONFIG = "config";
 
-    private final BrokerSource source;
 
-    public ConfigObjects(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @Path(READ + COLLECTION)
@@ -65,7 +61,7 @@ public final class ConfigObjects {
     public Response list(@BeanParam ObjectCall call, @PathParam("api") String api) {
         VpnObjects objects = objects(call);
         call.requireOwner(objects);
-        return ListQuery.answer(call.semp(), new ObjectListing(call, api, source.broker(), objects));
+        return ListQuery.answer(call.semp(), new ObjectListing(call, api, broker(), objects));
     }
 
     @GET
@@ -85,7 +81,7 @@ public final class ConfigObjects {
         if (ObjectCall.hasFigures(call.kind(), api)) {
             Response known = call.preconditions().unchangedUnversioned();
             return known == null
-                    ? query.answer(call.row(view, api, source.broker())).build()
+                    ? query.answer(call.row(view, api, broker())).build()
                     : known;
         }
         Response unchanged = call.preconditions().unchanged(view.version());
@@ -208,7 +204,7 @@ public final class ConfigObjects {
     }
 
     private VpnObjects objects(ObjectCall call) {
-        return source.broker().administration(call.vpn()).objects();
+        return broker().administration(call.vpn()).objects();
     }
 
     private static ObjectView replaceOrCreate(
@@ -241,7 +237,7 @@ public final class ConfigObjects {
     }
 
     private Response answer(ObjectQuery query, ObjectCall call, ObjectView view, String api) {
-        return query.answer(call.row(view, api, source.broker()))
+        return query.answer(call.row(view, api, broker()))
                 .tag(Preconditions.tag(view.version()))
                 .build();
     }

@@ -1,6 +1,5 @@
 package io.reprise.broker.web.management.object;
 
-import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.security.Roles;
 import jakarta.annotation.security.RolesAllowed;
@@ -34,8 +33,8 @@ public final class DeliveryPointParts {
 
     private final ConfigObjects objects;
 
-    public DeliveryPointParts(BrokerSource source) {
-        this.objects = new ConfigObjects(source);
+    public DeliveryPointParts(ConfigObjects objects) {
+        this.objects = objects;
     }
 
     @GET

@@ -4,7 +4,6 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.replay.ReplayLog;
-import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.management.message.MessageListing;
@@ -32,11 +31,10 @@ public final class LoggedMessages extends EngineResource {
     private static final String COLLECTION =
             "monitor/msgVpns/{vpn}/" + ReplayLogCall.SEGMENT + "/{name}/" + LoggedMessageRows.SEGMENT;
 
-    private final BrokerSource source;
     private final InstantSource clock;
 
-    public LoggedMessages(BrokerSource source, InstantSource clock) {
-        this.source = source;
+    public LoggedMessages( InstantSource clock) {
+        
         this.clock = clock;
     }
 
@@ -49,7 +47,7 @@ public final class LoggedMessages extends EngineResource {
         LoggedMessageRows rows = rows(call, vpn, caller);
         return ListQuery.answer(call.semp(), LoggedMessageListing.PARAMETERS, (parameters, problems) -> {
             LoggedMessageListing.Order order = LoggedMessageListing.Order.read(
-                    parameters, source.broker().administration(call.vpn()).vpn().origin(), clock, problems);
+                    parameters, broker().administration(call.vpn()).vpn().origin(), clock, problems);
             return new LoggedMessageListing(vpn.replayLog(), rows, order);
         });
     }

@@ -4,7 +4,6 @@ import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.management.ReplayLogView;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayLogStatus;
-import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.security.Roles;
@@ -50,11 +49,7 @@ public final class MonitorReplayLogs extends EngineResource {
             .and("loggedBytesLastMinute", Long.class)
             .and("trimmedBytesLastMinute", Long.class);
 
-    private final BrokerSource source;
 
-    public MonitorReplayLogs(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @Path(COLLECTION)
@@ -81,7 +76,7 @@ public final class MonitorReplayLogs extends EngineResource {
 
     private Row row(ReplayLogCall call, ReplayLogAdministration vpn, ReplayLogView view) {
         ReplayLogStatus status = vpn.replayLog().status();
-        long origin = source.broker().administration(call.vpn()).vpn().origin();
+        long origin = broker().administration(call.vpn()).vpn().origin();
         Map<String, Object> attributes = call.attributes(view);
         attributes.put("createdTime", status.createdMillis() / 1_000);
         attributes.put("spoolUsageBytes", status.usageBytes());

@@ -5,7 +5,7 @@ import io.reprise.broker.model.management.ReplayLogName;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.ReplayLogView;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.web.management.LateRows;
+import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.replay.ReplayLogCall;
 import io.reprise.broker.web.semp.Listing;
 import io.reprise.broker.web.semp.Row;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 record ReplayLogSpool(ReplayLogCall call, ReplayLogAdministration vpn) implements Spool<ReplayLogSettings> {
     @Override
     public Listing list() {
-        return new LateRows(
+        return new RowListing(
                 ReplayLogCall.columns(),
                 () -> vpn.replayLogView().stream().map(this::row).toList());
     }

@@ -3,7 +3,7 @@ package io.reprise.broker.web.management.vpn;
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.security.Roles;
@@ -24,7 +24,7 @@ import java.util.Map;
 /** The alarms of a VPN on this server: those that hold, and the last that ended (spec 5.6). */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
-public final class AlarmResource {
+public final class AlarmResource extends EngineResource {
     public static final Columns COLUMNS = Columns.none()
             .and(VpnCall.VPN_NAME, String.class)
             .and("alarmName", String.class)
@@ -35,17 +35,13 @@ public final class AlarmResource {
             .and("since", Long.class)
             .and("cleared", Long.class);
 
-    private final BrokerSource source;
 
-    public AlarmResource(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @Path("monitor/msgVpns/{vpn}/alarms")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam VpnCall call) {
-        Broker broker = source.broker();
+        Broker broker = broker();
         broker.vpn(call.vpn());
         Alarms alarms = broker.shared(Alarms.class, Alarms::new);
         String link = call.link("monitor", "alarms");

@@ -1,7 +1,7 @@
 package io.reprise.broker.web.management.vpn;
 
 import io.reprise.broker.model.management.Statistic;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.ActionBody;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
@@ -21,19 +21,15 @@ import java.io.InputStream;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
-public final class ClearStats {
-    private final BrokerSource source;
+public final class ClearStats extends EngineResource {
 
-    public ClearStats(BrokerSource source) {
-        this.source = source;
-    }
 
     @PUT
     @Path("action/msgVpns/{vpn}/clearStats")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response ofVpn(@BeanParam VpnCall call, InputStream json) {
         ActionBody.requireEmpty(call.semp(), json);
-        source.broker().administration(call.vpn()).traffic().clearVpn();
+        broker().administration(call.vpn()).traffic().clearVpn();
         return SempAnswers.done(call.semp());
     }
 
@@ -42,7 +38,7 @@ public final class ClearStats {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response ofEndpoint(@BeanParam EndpointCall call, InputStream json) {
         ActionBody.requireEmpty(call.semp(), json);
-        source.broker().administration(call.vpn()).traffic().clearEndpoint(call.kind(), call.name());
+        broker().administration(call.vpn()).traffic().clearEndpoint(call.kind(), call.name());
         return SempAnswers.done(call.semp());
     }
 }

@@ -6,7 +6,7 @@ import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.VpnName;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.json.JsonText;
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
-public final class ConfigVpns {
+public final class ConfigVpns extends EngineResource {
     private static final String COLLECTION = "config/msgVpns";
     private static final String OBJECT = COLLECTION + "/{vpn}";
     public static final Columns COLUMNS =
@@ -61,18 +61,14 @@ public final class ConfigVpns {
             "clientProfiles",
             "definitions");
 
-    private final BrokerSource source;
 
-    public ConfigVpns(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam VpnCall vpns) {
         SempCall call = vpns.semp();
-        Broker broker = source.broker();
+        Broker broker = broker();
         return ListQuery.answer(
                 call,
                 new VpnListing(
@@ -87,7 +83,7 @@ public final class ConfigVpns {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam VpnCall call) {
         ObjectQuery query = ObjectQuery.read(call.semp(), columns(call.semp()));
-        VpnView view = source.broker().administration(call.vpn()).vpn();
+        VpnView view = broker().administration(call.vpn()).vpn();
         Response unchanged = preconditions(call).unchanged(view.version());
         return unchanged == null ? answer(query, call.semp(), view) : unchanged;
     }
@@ -103,7 +99,7 @@ public final class ConfigVpns {
         String name = body.required(VpnCall.VPN_NAME, "the name of the new VPN", VpnName::of);
         VpnSettings settings = body.applyTo(VpnSettings.DEFAULTS, VpnSettings::with);
         problems.throwIfAny();
-        return answer(query, call, source.broker().createVpn(VpnName.of(name), settings));
+        return answer(query, call, broker().createVpn(VpnName.of(name), settings));
     }
 
     @PUT
@@ -121,7 +117,7 @@ public final class ConfigVpns {
     }
 
     private VpnView replaceOrCreate(VpnCall call, VpnSettings settings) {
-        Broker broker = source.broker();
+        Broker broker = broker();
         if (broker.vpnNames().contains(call.vpn())) {
             return change(broker.administration(call.vpn()), call, settings);
         }
@@ -141,7 +137,7 @@ public final class ConfigVpns {
     @Consumes({MediaType.APPLICATION_JSON, "application/merge-patch+json"})
     @RolesAllowed(Roles.ADMIN)
     public Response change(@BeanParam VpnCall call, InputStream json) {
-        VpnAdministration vpn = source.broker().administration(call.vpn());
+        VpnAdministration vpn = broker().administration(call.vpn());
         Map<String, @Nullable Object> body = JsonText.readObject(json);
         return NewestVersion.on(() -> {
             VpnView view = vpn.vpn();
@@ -173,7 +169,7 @@ public final class ConfigVpns {
     public Response delete(@BeanParam VpnCall call) {
         call.semp().requireNoParameters();
         return NewestVersion.on(() -> {
-            Broker broker = source.broker();
+            Broker broker = broker();
             VpnView view = broker.administration(call.vpn()).vpn();
             preconditions(call).require(view.version());
             broker.deleteVpn(call.vpn(), view.version());

@@ -7,7 +7,6 @@ import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnStatistics;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.Figures;
 import io.reprise.broker.web.management.VpnCall;
@@ -61,18 +60,14 @@ public final class MonitorVpns extends EngineResource {
             "alarms",
             "rejections");
 
-    private final BrokerSource source;
 
-    public MonitorVpns(BrokerSource source) {
-        this.source = source;
-    }
 
     @GET
     @Path("monitor/msgVpns")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@Context UriInfo uri, @Context Request request) {
         SempCall call = new SempCall(request.getMethod(), uri);
-        Broker broker = source.broker();
+        Broker broker = broker();
         return ListQuery.answer(call, new VpnListing(broker.vpnNames(), COLUMNS, name -> row(call, broker, name)));
     }
 
@@ -82,7 +77,7 @@ public final class MonitorVpns extends EngineResource {
     public Response read(@PathParam("vpn") String vpn, @Context UriInfo uri, @Context Request request) {
         SempCall call = new SempCall(request.getMethod(), uri);
         ObjectQuery query = ObjectQuery.read(call, COLUMNS);
-        return query.answer(row(call, source.broker(), vpn)).build();
+        return query.answer(row(call, broker(), vpn)).build();
     }
 
     private Row row(SempCall call, Broker broker, String name) {

@@ -3,7 +3,7 @@ package io.reprise.broker.web.management.vpn;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.LogDamage;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.request.BodyFields;
 import io.reprise.broker.web.security.Roles;
@@ -26,15 +26,11 @@ import java.util.TreeMap;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
-public final class RepairResource {
+public final class RepairResource extends EngineResource {
     private static final String DRY_RUN = "dryRun";
     private static final String ACCEPT_LOSS = "acceptLoss";
 
-    private final BrokerSource source;
 
-    public RepairResource(BrokerSource source) {
-        this.source = source;
-    }
 
     @PUT
     @Path("action/msgVpns/{vpn}/repairLog")
@@ -49,7 +45,7 @@ public final class RepairResource {
                     ErrorCode.MISSING_PARAMETER,
                     "Set dryRun to true to see what is lost, or acceptLoss to true to repair");
         }
-        LogDamage damage = source.broker().administration(call.vpn()).repairLog(dryRun);
+        LogDamage damage = broker().administration(call.vpn()).repairLog(dryRun);
         Map<String, Object> result = new LinkedHashMap<>();
         result.put(DRY_RUN, dryRun);
         result.put("lostMsgCount", damage.lostMsgs());

@@ -5,9 +5,9 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.management.Transactions;
 import io.reprise.broker.model.publish.BranchId;
-import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.ActionBody;
-import io.reprise.broker.web.management.LateRows;
+import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.Columns;
@@ -34,7 +34,7 @@ import java.util.Map;
 /** Lists a VPN's prepared XA branches, and lets an administrator resolve them. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
-public final class TransactionResource {
+public final class TransactionResource extends EngineResource {
     public static final Columns COLUMNS = Columns.none()
             .and(VpnCall.VPN_NAME, String.class)
             .and("xid", String.class)
@@ -45,11 +45,10 @@ public final class TransactionResource {
             .and("publishedMsgCount", Long.class)
             .and("consumedMsgCount", Long.class);
 
-    private final BrokerSource source;
     private final InstantSource clock;
 
-    public TransactionResource(BrokerSource source, InstantSource clock) {
-        this.source = source;
+    public TransactionResource( InstantSource clock) {
+        
         this.clock = clock;
     }
 
@@ -59,7 +58,7 @@ public final class TransactionResource {
     public Response list(@BeanParam VpnCall call) {
         return ListQuery.answer(
                 call.semp(),
-                new LateRows(
+                new RowListing(
                         COLUMNS,
                         () -> transactions(call).list().stream()
                                 .map(branch -> row(call, branch))
@@ -98,7 +97,7 @@ public final class TransactionResource {
     }
 
     private Transactions transactions(VpnCall call) {
-        return source.broker().administration(call.vpn()).transactions();
+        return broker().administration(call.vpn()).transactions();
     }
 
     private Row row(VpnCall call, TransactionView branch) {

@@ -1,7 +1,5 @@
-package io.reprise.broker.engine.vpn;
+package io.reprise.broker.engine.configuration;
 
-import io.reprise.broker.engine.configuration.Configuration;
-import io.reprise.broker.engine.configuration.EngineKeys;
 import java.time.Duration;
 
 /**
