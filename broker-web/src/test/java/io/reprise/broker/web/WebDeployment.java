@@ -70,7 +70,8 @@ final class WebDeployment implements AutoCloseable {
 
     WebDeployment(WebSettings settings) throws ServletException {
         this.settings = settings;
-        inject("lifecycle", broker -> (BrokerLocator) () -> broker); inject("routing", Broker::routing);
+        inject("lifecycle", broker -> (BrokerLocator) () -> broker);
+        inject("routing", Broker::routing);
         inject("replay", Broker::replay);
         inject("redelivery", Broker::redelivery);
         PathHandler paths = Handlers.path();

@@ -129,19 +129,10 @@ public final class CommitCounters {
         return lost.sum();
     }
 
-
     /** Direct messages that endpoints or the log attract, and that were not stored for want of room. */
     public long promotionDiscards() {
         return promotionDiscards.sum();
     }
-
-
-
-
-
-
-
-
 
     /** Messages refused to their publishers as it had no room ({@code discardReplayLogOverQuota}). */
     public long overQuota() {

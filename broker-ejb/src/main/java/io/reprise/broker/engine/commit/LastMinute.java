@@ -15,9 +15,11 @@ public final class LastMinute {
 
     private final LongAdder total = new LongAdder();
 
-public long total() { return total.sum(); }
+    public long total() {
+        return total.sum();
+    }
 
-void add(long timeMillis, long times) {
+    void add(long timeMillis, long times) {
         if (times == 0) {
             return;
         }
@@ -27,7 +29,8 @@ void add(long timeMillis, long times) {
             counts.set(slot, 0);
             seconds.set(slot, second);
         }
-        total.add(times); counts.addAndGet(slot, times);
+        total.add(times);
+        counts.addAndGet(slot, times);
     }
 
     /** In the second that this is in, and in the 59 before it. */

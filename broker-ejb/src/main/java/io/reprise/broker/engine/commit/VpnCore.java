@@ -58,7 +58,6 @@ public final class VpnCore {
     private final CommitListener listener;
     private volatile LiveFeed live = LiveFeed.NONE;
 
-
     public VpnCore(
             VpnStore store,
             VpnState state,
@@ -225,7 +224,8 @@ public final class VpnCore {
 
     /** Puts a change of configuration in; {@code planner} runs on the committer's thread. */
     public PendingOutcome configure(Function<VpnState, ConfigurationPlan> planner) {
-        return offer(new ConfigurationOperation(planner, settings.publishTimeout().toMillis()));
+        return offer(
+                new ConfigurationOperation(planner, settings.publishTimeout().toMillis()));
     }
 
     /** Says who hears of what is committed, and tells it what was there before; before the committer runs. Blocks for the database. */
@@ -279,7 +279,8 @@ public final class VpnCore {
      */
     public <T> T atBoundary(Function<VpnState, T> task) {
         BoundaryTask.Result<T> result = new BoundaryTask.Result<>(() -> task.apply(state));
-        return result.get(offer(new BoundaryTask(result::compute, settings.publishTimeout().toMillis()))
+        return result.get(offer(new BoundaryTask(
+                        result::compute, settings.publishTimeout().toMillis()))
                 .await());
     }
 

@@ -57,13 +57,4 @@ public record EngineSettings(
                 ? configuredMib * MIB
                 : Math.max(16 * MIB, Math.min(256 * MIB, Runtime.getRuntime().maxMemory() / 10));
     }
-
-
-
-
-
-
-
-
-
 }

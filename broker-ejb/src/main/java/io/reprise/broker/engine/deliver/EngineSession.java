@@ -193,8 +193,7 @@ final class EngineSession implements DeliverySession {
             }
             return stored;
         } catch (StoreUnavailableException e) {
-            throw e.readFailure(
-                    "message " + msgId + " on " + dispatch.config().label());
+            throw e.readFailure("message " + msgId + " on " + dispatch.config().label());
         } catch (RuntimeException e) {
             hold(msgId, String.valueOf(e.getMessage()), e);
             return null;

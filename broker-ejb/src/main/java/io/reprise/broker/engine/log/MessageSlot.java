@@ -42,7 +42,6 @@ public record MessageSlot(
         boolean direct,
         @Nullable Alias alias) {
 
-
     /** The same message elsewhere, as compaction moves it [LOG.md L16]. */
     public MessageSlot withBody(BodyLocation moved) {
         return with(msgId, subject, moved);

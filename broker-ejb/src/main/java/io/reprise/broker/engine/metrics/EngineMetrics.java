@@ -144,7 +144,11 @@ public final class EngineMetrics {
                     callback.call(sum(points, PushStatistics::unreachedMsgs), vpn, "unreached");
                 }))
                 .register(registry);
-        gauge(source, "reprise_pushing_messages", "Messages being posted by REST delivery points now.", points -> sum(points, PushStatistics::inFlightMsgs));
+        gauge(
+                source,
+                "reprise_pushing_messages",
+                "Messages being posted by REST delivery points now.",
+                points -> sum(points, PushStatistics::inFlightMsgs));
     }
 
     private static long sum(List<PushStatistics> points, ToLongFunction<PushStatistics> figure) {
@@ -157,7 +161,11 @@ public final class EngineMetrics {
      * @param refused asked at each scrape
      */
     public void clockRefused(Source<Boolean> refused) {
-        gauge(refused, "reprise_clock_refused", "1 while the broker ignores a clock jump that the database does not confirm.", holds -> holds ? 1 : 0);
+        gauge(
+                refused,
+                "reprise_clock_refused",
+                "1 while the broker ignores a clock jump that the database does not confirm.",
+                holds -> holds ? 1 : 0);
     }
 
     /**
@@ -166,7 +174,11 @@ public final class EngineMetrics {
      * @param operations asked at each scrape
      */
     public void waitingOperations(Source<Integer> operations) {
-        gauge(operations, "reprise_waiting_operations", "Publishes, settlements and changes that wait for the committer.", count -> count);
+        gauge(
+                operations,
+                "reprise_waiting_operations",
+                "Publishes, settlements and changes that wait for the committer.",
+                count -> count);
     }
 
     <T> void counter(Source<T> source, String name, String help, ToDoubleFunction<T> value) {

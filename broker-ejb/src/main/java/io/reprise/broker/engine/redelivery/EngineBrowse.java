@@ -85,8 +85,7 @@ final class EngineBrowse implements Browse {
         try {
             return read(step);
         } catch (StoreUnavailableException e) {
-            throw e.readFailure(
-                    "message " + step.msgId());
+            throw e.readFailure("message " + step.msgId());
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "message " + step.msgId() + " can't be browsed", e);
             return null;

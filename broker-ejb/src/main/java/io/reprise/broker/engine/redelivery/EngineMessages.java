@@ -169,8 +169,7 @@ final class EngineMessages implements EndpointMessages {
         try {
             return work.get();
         } catch (StoreUnavailableException e) {
-            throw e.readFailure(
-                    "messages of " + EndpointConfig.label(kind, name));
+            throw e.readFailure("messages of " + EndpointConfig.label(kind, name));
         }
     }
 }

@@ -172,7 +172,7 @@ final class EngineReplayLog implements ReplayLog {
         try {
             return read.get();
         } catch (StoreUnavailableException e) {
-            throw e.readFailure( "the replay log");
+            throw e.readFailure("the replay log");
         }
     }
 

@@ -53,8 +53,9 @@ final class BranchDecider {
                     new Rejected(ErrorCode.XA_DUPLICATE_BRANCH, "branch " + prepare.branch() + " is already prepared"));
             return true;
         }
-        List<AckRef> acks = acceptance.acknowledgeable(prepare.acknowledgements(), draft);
-        Acceptance.Plan plan = acceptance.plan(prepare, prepare.right(), prepare.messages(), acks, draft);
+        EncodedUnit work = prepare.work();
+        List<AckRef> acks = acceptance.acknowledgeable(work.acknowledgements(), draft);
+        Acceptance.Plan plan = acceptance.plan(prepare, work.right(), work.messages(), acks, draft);
         List<Planned> planned = plan.accepted();
         if (planned == null) {
             return plan.isDecided();

@@ -72,10 +72,7 @@ final class EngineVpn implements MessageVpn {
     @Override
     public PendingOutcome submit(WorkUnit unit) {
 
-        return put(
-                unit,
-                (publishing, ready) ->
-                        publishing.submit(ready.messages(), ready.acknowledgements(), ready.right(), unit, client));
+        return put(unit, (publishing, ready) -> publishing.submit(ready, unit));
     }
 
     @Override
@@ -103,19 +100,13 @@ final class EngineVpn implements MessageVpn {
         }
 
         BranchId branch = BranchId.of(xid);
-        return put(
-                        unit,
-                        (publishing, ready) -> publishing.prepare(
-                                branch, ready.messages(), ready.acknowledgements(), ready.right(), client))
+        return put(unit, (publishing, ready) -> publishing.prepare(branch, ready))
                 .await();
     }
 
-    /** A unit on its way into the core. */
-    private record Ready(List<EncodedMessage> messages, List<EngineDelivery> acknowledgements, PublishRight right) {}
-
     /** Puts a ready unit into a core. */
     private interface Entrance {
-        PendingOutcome put(Publishing publishing, Ready unit);
+        PendingOutcome put(Publishing publishing, EncodedUnit unit);
     }
 
     private PendingOutcome put(WorkUnit unit, Entrance entrance) {
@@ -174,7 +165,9 @@ final class EngineVpn implements MessageVpn {
         } catch (BrokerException e) {
             return refused(unit, e.code(), String.valueOf(e.getMessage()));
         }
-        return entrance.put(epoch.state(Publishing.class), new Ready(messages, settling, right));
+        PublishTally tally =
+                new PublishTally(epoch.core().counters(), epoch.core().listener(), client, messages.size());
+        return entrance.put(epoch.state(Publishing.class), new EncodedUnit(messages, settling, right, tally));
     }
 
     @Override

@@ -1,16 +1,11 @@
 package io.reprise.broker.engine.routing;
 
-import io.reprise.broker.engine.access.PublishRight;
-import io.reprise.broker.engine.client.ClientTally;
-import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.live.LiveStore;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
-import java.util.List;
 import java.util.concurrent.Executor;
 
 /** Queues the publishes and XA steps of one ownership epoch for its committer. Thread-safe. */
@@ -32,49 +27,13 @@ public final class Publishing {
         return new LiveOperations(core, acceptance, undecided, background);
     }
 
-    /**
-     * Puts a unit in; its deliveries must have begun settling.
-     *
-     * @param right by which its messages are published
-     * @param unit from which the messages and acknowledgements were prepared
-     * @param client whose messages they are
-     */
-    public PendingOutcome submit(
-            List<EncodedMessage> messages,
-            List<EngineDelivery> acknowledgements,
-            PublishRight right,
-            WorkUnit unit,
-            ClientTally client) {
-        undecided.add(messages);
-        return core.offer(new UnitOperation(
-                messages,
-                acknowledgements,
-                right,
-                unit,
-                undecided,
-                tally(client, messages),
-                acceptance,
-                core.timeoutMillis()));
+    PendingOutcome submit(EncodedUnit work, WorkUnit unit) {
+        undecided.add(work.messages());
+        return core.offer(new UnitOperation(work, unit, undecided, acceptance, core.timeoutMillis()));
     }
 
-    /**
-     * Puts a branch's first phase in; its deliveries must have begun settling.
-     *
-     * @param right by which its messages are published
-     * @param client whose messages they are
-     */
-    public PendingOutcome prepare(
-            BranchId branch,
-            List<EncodedMessage> messages,
-            List<EngineDelivery> acknowledgements,
-            PublishRight right,
-            ClientTally client) {
-        return core.offer(new PrepareOperation(
-                branch, messages, acknowledgements, right, tally(client, messages), branches, core.timeoutMillis()));
-    }
-
-    private PublishTally tally(ClientTally client, List<EncodedMessage> messages) {
-        return new PublishTally(core.counters(), core.listener(), client, messages.size());
+    PendingOutcome prepare(BranchId branch, EncodedUnit work) {
+        return core.offer(new PrepareOperation(branch, work, branches, core.timeoutMillis()));
     }
 
     PendingOutcome complete(BranchCompletion completion) {

@@ -27,6 +27,7 @@ public final class SubscriptionChanges {
     void set(String queueName, Set<TopicFilter> filters) {
         Change change = new Change(queueName, filters, new AtomicReference<>());
         waiting.add(change);
+        // Only callers that wait for a commit anyway contend for this monitor.
         synchronized (this) {
             if (waiting.contains(change)) {
                 List<Change> batch = new ArrayList<>();

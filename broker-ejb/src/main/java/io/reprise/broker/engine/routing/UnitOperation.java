@@ -1,12 +1,10 @@
 package io.reprise.broker.engine.routing;
 
-import io.reprise.broker.engine.access.PublishRight;
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.Outcomes;
 import io.reprise.broker.engine.commit.Planned;
-import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Removal;
@@ -20,42 +18,25 @@ import java.util.List;
 /** Messages to publish and deliveries to acknowledge, whole or not at all. */
 final class UnitOperation extends Operation {
     private final Acceptance acceptance;
-    private final List<EncodedMessage> messages;
-    private final List<EngineDelivery> acknowledgements;
+    private final EncodedUnit work;
     private final List<SessionChange> sessionChanges;
     private final int entryBytes;
     private final boolean answeredAtAdmission;
-    private final PublishRight right;
     private final UndecidedSubjects undecided;
-    private final PublishTally tally;
     private boolean isDecided;
     private int admittedMessages;
 
-    /**
-     * A unit.
-     *
-     * @param right by which its messages are published
-     * @param unit from which the messages and acknowledgements were prepared
-     */
+    /** @param unit the unit from which the work was encoded */
     UnitOperation(
-            List<EncodedMessage> messages,
-            List<EngineDelivery> acknowledgements,
-            PublishRight right,
-            WorkUnit unit,
-            UndecidedSubjects undecided,
-            PublishTally tally,
-            Acceptance acceptance,
-            long timeoutMillis) {
+            EncodedUnit work, WorkUnit unit, UndecidedSubjects undecided, Acceptance acceptance, long timeoutMillis) {
+
         super(timeoutMillis);
         this.acceptance = acceptance;
-        this.tally = tally;
-        this.right = right;
+        this.work = work;
         this.undecided = undecided;
         this.answeredAtAdmission = unit.isAnsweredAtAdmission();
         this.sessionChanges = unit.sessionChanges();
-        this.messages = messages;
-        this.acknowledgements = acknowledgements;
-        int bytes = entryBytes(messages, acknowledgements.size());
+        int bytes = entryBytes(work.messages(), work.acknowledgements().size());
         for (SessionChange change : sessionChanges) {
             bytes += change.sizeBytes();
         }
@@ -92,15 +73,12 @@ final class UnitOperation extends Operation {
 
     @Override
     protected int intakeKib() {
-        return messages.isEmpty() ? 0 : 1 + entryBytes / 1024;
+        return work.messages().isEmpty() ? 0 : 1 + entryBytes / 1024;
     }
 
     @Override
     protected void settled(CommitOutcome how) {
-        tally.settled(how);
-        if (how instanceof CommitOutcome.Rejected) {
-            acknowledgements.forEach(EngineDelivery::settlingFailed);
-        }
+        work.settled(how);
         if (!(how instanceof CommitOutcome.Admitted)) {
             over();
         }
@@ -110,14 +88,14 @@ final class UnitOperation extends Operation {
     protected void over() {
         if (!isDecided) {
             isDecided = true;
-            undecided.remove(messages);
+            undecided.remove(work.messages());
         }
     }
 
     @Override
     protected boolean decide(Draft draft) {
-        List<AckRef> acks = acceptance.acknowledgeable(acknowledgements, draft);
-        Acceptance.Plan plan = acceptance.plan(this, right, messages, acks, draft);
+        List<AckRef> acks = acceptance.acknowledgeable(work.acknowledgements(), draft);
+        Acceptance.Plan plan = acceptance.plan(this, work.right(), work.messages(), acks, draft);
         List<Planned> planned = plan.accepted();
         if (planned == null) {
             return plan.isDecided();

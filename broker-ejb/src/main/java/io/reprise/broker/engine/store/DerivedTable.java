@@ -34,17 +34,37 @@ import java.util.stream.Stream;
  * @param fields the persistent fields, those of the primary key first
  */
 record DerivedTable(String name, List<Field> fields) {
-private static final Map<Class<?>, DerivedTable> ALL = Stream.<Class<?>>of(Checkpoint.class, EndpointTotal.class, BacklogRow.class, DeliveryNote.class, PublisherSequence.class, ClientSessionRow.class, PreparedBranch.class, EntryBlock.class).collect(Collectors.toMap(type -> type, DerivedTable::mapped));
+    private static final Map<Class<?>, DerivedTable> ALL = Stream.<Class<?>>of(
+                    Checkpoint.class,
+                    EndpointTotal.class,
+                    BacklogRow.class,
+                    DeliveryNote.class,
+                    PublisherSequence.class,
+                    ClientSessionRow.class,
+                    PreparedBranch.class,
+                    EntryBlock.class)
+            .collect(Collectors.toMap(type -> type, DerivedTable::mapped));
 
-private static DerivedTable mapped(Class<?> entity) {
-List<Field> fields = Stream.<Class<?>>iterate(entity, Objects::nonNull, Class::getSuperclass).flatMap(type -> Stream.of(type.getDeclaredFields())).filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0).sorted(Comparator.comparing(field -> !field.isAnnotationPresent(Id.class))).toList();
-fields.forEach(field -> field.setAccessible(true));
-return new DerivedTable(entity.getAnnotation(Table.class).name(), fields); }
+    private static DerivedTable mapped(Class<?> entity) {
+        List<Field> fields = Stream.<Class<?>>iterate(entity, Objects::nonNull, Class::getSuperclass)
+                .flatMap(type -> Stream.of(type.getDeclaredFields()))
+                .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+                .sorted(Comparator.comparing(field -> !field.isAnnotationPresent(Id.class)))
+                .toList();
+        fields.forEach(field -> field.setAccessible(true));
+        return new DerivedTable(entity.getAnnotation(Table.class).name(), fields);
+    }
 
-/**
- * @throws IllegalArgumentException if checkpoints do not write such rows
- */
-static DerivedTable of(Class<?> type) { DerivedTable table = ALL.get(type); if (table == null) { throw new IllegalArgumentException("No derived row: " + type); } return table; }
+    /**
+     * @throws IllegalArgumentException if checkpoints do not write such rows
+     */
+    static DerivedTable of(Class<?> type) {
+        DerivedTable table = ALL.get(type);
+        if (table == null) {
+            throw new IllegalArgumentException("No derived row: " + type);
+        }
+        return table;
+    }
 
     void upsert(Connection connection, List<?> rows) throws SQLException {
         batch(connection, upsertSql(), fields.size(), rows);
@@ -58,13 +78,16 @@ static DerivedTable of(Class<?> type) { DerivedTable table = ALL.get(type); if (
     private void batch(Connection connection, String sql, int parameters, List<?> rows) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             for (Object row : rows) {
-                
+
                 for (int i = 0; i < parameters; i++) {
                     statement.setObject(i + 1, fields.get(i).get(row));
                 }
                 statement.addBatch();
             }
-            statement.executeBatch(); } catch (IllegalAccessException e) { throw new IllegalStateException("Cannot read a row of " + name, e); }
+            statement.executeBatch();
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("Cannot read a row of " + name, e);
+        }
     }
 
     private String upsertSql() {
@@ -78,11 +101,24 @@ static DerivedTable of(Class<?> type) { DerivedTable table = ALL.get(type); if (
 
     private String deleteSql() {
         return "DELETE FROM " + name + " WHERE "
-                + columns().stream().limit(keys()).map(column -> column + " = ?").collect(Collectors.joining(" AND "));
+                + columns().stream()
+                        .limit(keys())
+                        .map(column -> column + " = ?")
+                        .collect(Collectors.joining(" AND "));
     }
 
-private int keys() { return (int) fields.stream().filter(field -> field.isAnnotationPresent(Id.class)).count(); }
+    private int keys() {
+        return (int) fields.stream()
+                .filter(field -> field.isAnnotationPresent(Id.class))
+                .count();
+    }
 
-/** Follows the naming strategy in {@code persistence.xml}. */
-private List<String> columns() { return fields.stream().map(field -> field.isAnnotationPresent(Column.class) ? field.getAnnotation(Column.class).name() : field.getName().replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT)).toList(); }
+    /** Follows the naming strategy in {@code persistence.xml}. */
+    private List<String> columns() {
+        return fields.stream()
+                .map(field -> field.isAnnotationPresent(Column.class)
+                        ? field.getAnnotation(Column.class).name()
+                        : field.getName().replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT))
+                .toList();
+    }
 }

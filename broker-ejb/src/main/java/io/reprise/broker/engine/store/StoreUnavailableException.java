@@ -11,6 +11,8 @@ public final class StoreUnavailableException extends RuntimeException {
         super(message, cause);
     }
 
-/** Returns the error for a caller whose read of {@code what} failed. */
-public BrokerException readFailure(String what) { return new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, what + " could not be read: " + getMessage(), this); }
+    /** Returns the error for a caller whose read of {@code what} failed. */
+    public BrokerException readFailure(String what) {
+        return new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, what + " could not be read: " + getMessage(), this);
+    }
 }

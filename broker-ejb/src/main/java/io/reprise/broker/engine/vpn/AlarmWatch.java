@@ -28,9 +28,8 @@ final class AlarmWatch implements Duty {
     private long oldestPreparedCommitNo;
     private Instant oldestPreparedSince = Instant.EPOCH;
 
-
     /** @param databaseFault why the database cannot be used; empty if it can */
-AlarmWatch(VpnLife life, Alarms alarms, Supplier<String> databaseFault, InstantSource clock, Limits limits) {
+    AlarmWatch(VpnLife life, Alarms alarms, Supplier<String> databaseFault, InstantSource clock, Limits limits) {
         this.limits = limits;
         this.life = life;
         this.alarms = alarms;

@@ -203,9 +203,12 @@ final class EngineAdministration extends EngineEndpoints implements VpnAdministr
     public VpnStatistics statistics() {
         Tenure tenure = life.tenureOrNull();
         CommitCounters counters = life.counters();
-        
-        VpnFigures figures = tenure == null ? VpnFigures.of(new VpnState()) : tenure.core().figures();
-        DispatchTotals totals = tenure == null ? new DispatchTotals(0, 0, 0, 0, 0, new DispatchCounters()) : tenure.core().dispatch().totals();
+
+        VpnFigures figures =
+                tenure == null ? VpnFigures.of(new VpnState()) : tenure.core().figures();
+        DispatchTotals totals = tenure == null
+                ? new DispatchTotals(0, 0, 0, 0, 0, new DispatchCounters())
+                : tenure.core().dispatch().totals();
         return new VpnStatistics(
                 life.status().name(),
                 tenure == null ? 0 : tenure.store().epoch(),

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 class ArrivalTimesTest {
     private final ArrivalTimes times = new ArrivalTimes(
             msgId -> null,
-            msgId -> TestSlots.published(msgId, "t", 1, 4, true, false, msgId * 1_000, 0, List.of(), BodyLocation.NOWHERE));
+            msgId -> TestSlots.published(
+                    msgId, "t", 1, 4, true, false, msgId * 1_000, 0, List.of(), BodyLocation.NOWHERE));
 
     @Test
     void followsTheFirstMessage() {

@@ -4,7 +4,8 @@ import io.reprise.broker.model.live.SubjectPosition;
 import java.util.List;
 
 /** Builds directory slots for tests. */
-public final class TestSlots { private TestSlots() {}
+public final class TestSlots {
+    private TestSlots() {}
 
     /** A guaranteed message as it was published to a queue, which may go to a dead message queue. */
     public static MessageSlot published(
@@ -35,5 +36,4 @@ public final class TestSlots { private TestSlots() {}
                 false,
                 null);
     }
-
 }

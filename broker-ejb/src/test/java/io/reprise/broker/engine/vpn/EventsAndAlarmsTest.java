@@ -31,7 +31,8 @@ class EventsAndAlarmsTest {
     private final TestVpn broker = TestVpn.start();
     private final Alarms alarms = new Alarms();
     private String databaseFault = "";
-    private final AlarmWatch watch = new AlarmWatch(broker.life, alarms, () -> databaseFault, broker.clock, AlarmWatch.Limits.USUAL);
+    private final AlarmWatch watch =
+            new AlarmWatch(broker.life, alarms, () -> databaseFault, broker.clock, AlarmWatch.Limits.USUAL);
 
     @AfterEach
     void close() {

@@ -35,7 +35,8 @@ class FiguresCostTest {
     private final TestVpn broker = TestVpn.start(
             settings -> settings.withPublishTimeout(Duration.ofMinutes(5)).withCheckpointInterval(Duration.ofHours(1)));
     private final EngineMetrics metrics = new EngineMetrics();
-    private final AlarmWatch watch = new AlarmWatch(broker.life, new Alarms(), () -> "", broker.clock, AlarmWatch.Limits.USUAL);
+    private final AlarmWatch watch =
+            new AlarmWatch(broker.life, new Alarms(), () -> "", broker.clock, AlarmWatch.Limits.USUAL);
 
     @AfterEach
     void close() {

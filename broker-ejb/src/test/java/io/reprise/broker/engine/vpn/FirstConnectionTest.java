@@ -38,7 +38,9 @@ class FirstConnectionTest {
         opened.complete(EngineBroker.openSoon(
                 this::refuse,
                 new EngineThreads(Executors.defaultThreadFactory(), threads, threads),
-                TestSettings.defaults("here").withDutyInterval(Duration.ofMillis(1)).build(),
+                TestSettings.defaults("here")
+                        .withDutyInterval(Duration.ofMillis(1))
+                        .build(),
                 this::look));
 
         assertThat(meanwhile.join()).isEmpty();

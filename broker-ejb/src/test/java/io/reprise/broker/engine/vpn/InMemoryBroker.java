@@ -49,7 +49,8 @@ public final class InMemoryBroker implements AutoCloseable {
     /** Starts a broker with changed settings. A {@link SettableClock} also drives the timers of delayed messages. */
     public static InMemoryBroker start(InstantSource clock, UnaryOperator<TestSettings> change) {
         TestSettings settings = TestSettings.defaults("test").withDutyInterval(Duration.ofMillis(50));
-        return new InMemoryBroker(new InMemoryVpnCatalog(clock), change.apply(settings).build(), clock);
+        return new InMemoryBroker(
+                new InMemoryVpnCatalog(clock), change.apply(settings).build(), clock);
     }
 
     public Broker broker() {

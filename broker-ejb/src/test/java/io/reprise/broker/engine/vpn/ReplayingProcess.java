@@ -142,7 +142,8 @@ final class ReplayingProcess implements AutoCloseable {
         boolean after = Boolean.parseBoolean(args[5]);
         EngineSettings settings = TestSettings.defaults("child")
                 .withCheckpointInterval(Duration.ofMillis(20))
-                .withDutyInterval(Duration.ofMillis(20)).build();
+                .withDutyInterval(Duration.ofMillis(20))
+                .build();
         Map<String, VpnLife> vpns = new HashMap<>();
         FeatureHost features = new FeatureHost(name -> Objects.requireNonNull(vpns.get(name)));
         EngineBroker.startFeatures(features);

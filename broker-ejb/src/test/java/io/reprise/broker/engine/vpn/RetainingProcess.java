@@ -83,7 +83,8 @@ final class RetainingProcess implements AutoCloseable {
                 TestSettings.defaults("child")
                         .withCheckpointInterval(Duration.ofMillis(20))
                         .withDutyInterval(Duration.ofMillis(20))
-                        .withSnapshotFlushInterval(Duration.ofMillis(10)).build());
+                        .withSnapshotFlushInterval(Duration.ofMillis(10))
+                        .build());
         FileOutputStream events = new FileOutputStream(args[3], true);
         for (Publisher publisher : Publisher.values()) {
             new Thread(() -> publish(broker.vpn, publisher, Integer.parseInt(args[4]), events)).start();

@@ -35,7 +35,9 @@ final class TestBroker implements AutoCloseable {
         this(
                 url,
                 clock,
-                TestSettings.defaults("test").withCheckpointInterval(Duration.ofMillis(20)).build(),
+                TestSettings.defaults("test")
+                        .withCheckpointInterval(Duration.ofMillis(20))
+                        .build(),
                 DatabaseOptions.defaults());
     }
 
@@ -81,7 +83,9 @@ final class TestBroker implements AutoCloseable {
     /** Gives no sign of life while it idles, as a paused process: after a second it counts as dead. */
     static TestBroker withoutSignsOfLife() {
         MariaDbServer server = MariaDbServer.shared();
-        EngineSettings settings = TestSettings.defaults("paused").withDutyInterval(Duration.ofHours(1)).build();
+        EngineSettings settings = TestSettings.defaults("paused")
+                .withDutyInterval(Duration.ofHours(1))
+                .build();
         DatabaseOptions options = DatabaseOptions.defaults().withOwnerSilence(Duration.ofSeconds(1));
         return new TestBroker(server.url(server.newDatabase()), InstantSource.system(), settings, options);
     }

@@ -208,7 +208,8 @@ final class TestVpn implements AutoCloseable {
                 InMemoryVpnStore.create("default", databaseClock),
                 clock,
                 new ScriptedStore.Script(),
-                settings.apply(TestSettings.defaults("test").withMarkAges(NEVER, NEVER)).build());
+                settings.apply(TestSettings.defaults("test").withMarkAges(NEVER, NEVER))
+                        .build());
     }
 
     InMemoryVpnStore rows() {

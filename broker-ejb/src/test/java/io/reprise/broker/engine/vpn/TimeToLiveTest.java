@@ -169,7 +169,8 @@ class TimeToLiveTest {
         broker.publish(message("b", Duration.ofSeconds(5)));
         broker.clock.advance(Duration.ofSeconds(5));
         broker.rows().failNext(InMemoryVpnStore.Call.READ, InMemoryVpnStore.Fault.NOT_DONE);
-        Runnable sweep = new SteadyDuty("expiry", new ExpirySweeper(broker.core(), broker.clock)); sweep.run();
+        Runnable sweep = new SteadyDuty("expiry", new ExpirySweeper(broker.core(), broker.clock));
+        sweep.run();
 
         broker.rows().refuseNextAppend("disk full");
         sweep.run();

@@ -24,7 +24,6 @@ public class BacklogRow extends CheckpointRow {
     @Id
     private long base;
 
-
     private long endExclusive;
 
     private long adds;
@@ -58,7 +57,6 @@ public class BacklogRow extends CheckpointRow {
         this.bits = bits;
     }
 
-
     /** Whose. */
     public long endpointId() {
         return endpointId;
@@ -78,7 +76,6 @@ public class BacklogRow extends CheckpointRow {
     public long base() {
         return base;
     }
-
 
     /** The first id it may not hold; 0 while it is the lane's last, open row. */
     public long endExclusive() {

@@ -37,14 +37,10 @@ public class BodyChunk extends VpnRow {
         this.data = data;
     }
 
-
     /** The ownership that stored it. */
     public long epoch() {
         return epoch;
     }
-
-
-
 
     /** What names a row. */
     public record Key(String vpn, long epoch, long upload, int chunkNo) implements Serializable {}

@@ -10,7 +10,6 @@ public class Checkpoint extends CheckpointRow {
 
     private long tailFrom;
 
-
     private long lastMsgId;
 
     private long lastTime;
@@ -58,12 +57,10 @@ public class Checkpoint extends CheckpointRow {
         this.newestLoggedMsgId = newestLoggedMsgId;
     }
 
-
     /** The lowest commit that is not yet contained in every row; entries below may go. */
     public long tailFrom() {
         return tailFrom;
     }
-
 
     /** The last message id given, 0 if none was. */
     public long lastMsgId() {

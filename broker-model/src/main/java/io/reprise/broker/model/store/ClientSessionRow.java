@@ -26,7 +26,6 @@ public class ClientSessionRow extends VpnRow {
         this.content = content;
     }
 
-
     public String sessionId() {
         return sessionId;
     }

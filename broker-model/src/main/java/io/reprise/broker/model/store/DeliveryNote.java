@@ -21,7 +21,6 @@ public class DeliveryNote extends CheckpointRow {
     @Id
     private long msgId;
 
-
     private int deliveryCount;
 
     private int presented;
@@ -59,7 +58,6 @@ public class DeliveryNote extends CheckpointRow {
         this.expiration = expiration;
     }
 
-
     /** Whose. */
     public long endpointId() {
         return endpointId;
@@ -74,7 +72,6 @@ public class DeliveryNote extends CheckpointRow {
     public long msgId() {
         return msgId;
     }
-
 
     /** Deliveries so far. */
     public int deliveryCount() {

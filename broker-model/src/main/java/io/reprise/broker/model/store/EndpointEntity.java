@@ -19,9 +19,6 @@ public class EndpointEntity extends SettingsRow {
 
     private String name = "";
 
-
-
-
     /** For the persistence provider. */
     public EndpointEntity() {}
 
@@ -32,7 +29,6 @@ public class EndpointEntity extends SettingsRow {
         this.kind = kind;
         this.name = name;
     }
-
 
     /** Surrogate, from 1. */
     public long endpointId() {
@@ -48,9 +44,6 @@ public class EndpointEntity extends SettingsRow {
     public String name() {
         return name;
     }
-
-
-
 
     /** What names a row. */
     public record Key(String vpn, long endpointId) implements Serializable {}

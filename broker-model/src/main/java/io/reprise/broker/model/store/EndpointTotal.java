@@ -15,7 +15,6 @@ public class EndpointTotal extends CheckpointRow {
     @Id
     private long endpointId;
 
-
     private long generation;
 
     private long msgCount;
@@ -47,18 +46,15 @@ public class EndpointTotal extends CheckpointRow {
         this.replay = replay;
     }
 
-
     /** Whose. */
     public long endpointId() {
         return endpointId;
     }
 
-
     /** The backlog of its last replay's copies; 0 if there was none. */
     public long generation() {
         return generation;
     }
-
 
     /** Their bytes. */
     public long sizeBytes() {

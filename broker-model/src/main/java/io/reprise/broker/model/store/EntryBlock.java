@@ -26,7 +26,6 @@ public class EntryBlock extends VpnRow {
         this.content = content;
     }
 
-
     /** The first entry it tells of. */
     public long firstCommitNo() {
         return firstCommitNo;

@@ -80,7 +80,6 @@ public class LogEntry extends VpnRow {
         this(vpn, commitNo, epoch, nonce, firstMsgId, lastMsgId, firstTime, lastTime, bodyBytes, head, null);
     }
 
-
     /** The slot, gap-free from 1. */
     public long commitNo() {
         return commitNo;

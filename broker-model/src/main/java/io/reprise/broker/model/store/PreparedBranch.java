@@ -23,7 +23,6 @@ public class PreparedBranch extends CheckpointRow {
     @Id
     private byte[] bqual = {};
 
-
     private long prepareCommitNo;
 
     private byte[] content = {};
@@ -41,7 +40,6 @@ public class PreparedBranch extends CheckpointRow {
         this.content = content;
     }
 
-
     /** Of the Xid. */
     public int formatId() {
         return formatId;
@@ -56,7 +54,6 @@ public class PreparedBranch extends CheckpointRow {
     public byte[] bqual() {
         return bqual;
     }
-
 
     /** The entry that prepared it, or 0 if the row holds a heuristic outcome. */
     public long prepareCommitNo() {

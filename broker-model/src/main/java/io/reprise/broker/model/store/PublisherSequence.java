@@ -16,7 +16,6 @@ public class PublisherSequence extends CheckpointRow {
     @Id
     private String publisherId = "";
 
-
     private long highest;
 
     @Column(name = "window_bits")
@@ -32,12 +31,10 @@ public class PublisherSequence extends CheckpointRow {
         this.window = window;
     }
 
-
     /** Its id, with the user's name before it unless that is {@code default}; at most 300 characters, case-sensitive. */
     public String publisherId() {
         return publisherId;
     }
-
 
     /** The highest sequence accepted. */
     public long highest() {

@@ -10,9 +10,6 @@ public class ReplayLogEntity extends SettingsRow {
 
     private String name = "";
 
-
-
-
     /** For the persistence provider. */
     public ReplayLogEntity() {}
 
@@ -21,12 +18,8 @@ public class ReplayLogEntity extends SettingsRow {
         this.name = name;
     }
 
-
     /** At most 185 characters, case-sensitive. */
     public String name() {
         return name;
     }
-
-
-
 }

@@ -23,7 +23,6 @@ public class ReplayLogFilterEntity extends VpnRow {
         this.filter = filter;
     }
 
-
     /** The filter, an exception with its {@code !}; at most 251 bytes, case-sensitive. */
     public String filter() {
         return filter;

@@ -27,7 +27,6 @@ public class SubscriptionEntity extends VpnRow {
         this.filter = filter;
     }
 
-
     /** Whose. */
     public long endpointId() {
         return endpointId;

@@ -21,9 +21,6 @@ public class VpnObjectEntity extends SettingsRow {
     @Id
     private String name = "";
 
-
-
-
     /** For the persistence provider. */
     public VpnObjectEntity() {}
 
@@ -34,7 +31,6 @@ public class VpnObjectEntity extends SettingsRow {
         this.parent = parent;
         this.name = name;
     }
-
 
     /** A constant of {@link io.reprise.broker.model.object.ObjectKind}. */
     public String kind() {
@@ -50,9 +46,6 @@ public class VpnObjectEntity extends SettingsRow {
     public String name() {
         return name;
     }
-
-
-
 
     /** What names a row. */
     public record Key(String vpn, String kind, String parent, String name) implements Serializable {}

@@ -30,7 +30,6 @@ public class VpnOwner extends VpnRow {
         this.since = since;
     }
 
-
     /** Number of the ownership, from 1. */
     public long epoch() {
         return epoch;

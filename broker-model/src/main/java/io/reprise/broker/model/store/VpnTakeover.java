@@ -35,7 +35,6 @@ public class VpnTakeover extends VpnRow {
         this.since = since;
     }
 
-
     /** Number of the ownership that it began. */
     public long epoch() {
         return epoch;

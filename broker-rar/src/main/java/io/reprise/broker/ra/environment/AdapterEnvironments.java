@@ -14,6 +14,9 @@ public interface AdapterEnvironments {
 
     /** A VPN of the broker of this life, looked for each time it is used; the adapter need not have started yet. */
     default VpnAccess vpn(String name) {
-        return new BrokerVpnAccess(() -> environment().engine().broker(), () -> environment().engine().commons().branches(), name);
+        return new BrokerVpnAccess(
+                () -> environment().engine().broker(),
+                () -> environment().engine().commons().branches(),
+                name);
     }
 }

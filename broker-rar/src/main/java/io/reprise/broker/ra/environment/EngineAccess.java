@@ -166,5 +166,4 @@ public final class EngineAccess {
             LOG.log(Level.DEBUG, "no broker to close", e);
         }
     }
-
 }

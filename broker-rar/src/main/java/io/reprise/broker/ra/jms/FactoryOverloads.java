@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.jms;
 
+import jakarta.jms.Connection;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.QueueConnection;
@@ -10,7 +11,6 @@ import jakarta.jms.XAQueueConnection;
 import jakarta.jms.XAQueueConnectionFactory;
 import jakarta.jms.XATopicConnection;
 import jakarta.jms.XATopicConnectionFactory;
-import jakarta.jms.Connection;
 import org.jspecify.annotations.Nullable;
 
 /** The factory methods that only supply default credentials or the default session mode. */
@@ -64,5 +64,4 @@ public abstract class FactoryOverloads implements XAQueueConnectionFactory, XATo
     public XAJMSContext createXAContext() {
         return createXAContext(null, null);
     }
-
 }

@@ -43,14 +43,10 @@ public final class RepriseConnectionFactory extends FactoryOverloads {
         this.executor = executor;
     }
 
-
     @Override
     public Connection createConnection(@Nullable String userName, @Nullable String password) throws JMSException {
         return open(userName, password);
     }
-
-
-
 
     @Override
     public JMSContext createContext(@Nullable String userName, @Nullable String password, int sessionMode) {
@@ -62,13 +58,11 @@ public final class RepriseConnectionFactory extends FactoryOverloads {
         }
     }
 
-
     @Override
     public QueueConnection createQueueConnection(@Nullable String userName, @Nullable String password)
             throws JMSException {
         return open(userName, password);
     }
-
 
     @Override
     public TopicConnection createTopicConnection(@Nullable String userName, @Nullable String password)
@@ -76,12 +70,10 @@ public final class RepriseConnectionFactory extends FactoryOverloads {
         return open(userName, password);
     }
 
-
     @Override
     public XAConnection createXAConnection(@Nullable String userName, @Nullable String password) throws JMSException {
         return openXa(userName, password);
     }
-
 
     @Override
     public XAQueueConnection createXAQueueConnection(@Nullable String userName, @Nullable String password)
@@ -89,13 +81,11 @@ public final class RepriseConnectionFactory extends FactoryOverloads {
         return openXa(userName, password);
     }
 
-
     @Override
     public XATopicConnection createXATopicConnection(@Nullable String userName, @Nullable String password)
             throws JMSException {
         return openXa(userName, password);
     }
-
 
     @Override
     public XAJMSContext createXAContext(@Nullable String userName, @Nullable String password) {
@@ -136,5 +126,4 @@ public final class RepriseConnectionFactory extends FactoryOverloads {
             throw e;
         }
     }
-
 }

@@ -21,7 +21,9 @@ final class RepriseXaConnection extends RepriseConnection implements XAQueueConn
 
     RepriseXaConnection(InVmProvider provider, Broker broker) throws JMSException {
         super(provider);
-        BranchRegistry branches = broker.shared(BranchRegistry.class, BranchRegistry::new); this.access = new BrokerVpnAccess(() -> broker, () -> branches, provider.vpn().name());
+        BranchRegistry branches = broker.shared(BranchRegistry.class, BranchRegistry::new);
+        this.access =
+                new BrokerVpnAccess(() -> broker, () -> branches, provider.vpn().name());
     }
 
     @Override
@@ -44,5 +46,4 @@ final class RepriseXaConnection extends RepriseConnection implements XAQueueConn
         JmsSessionId id = openSession(Session.AUTO_ACKNOWLEDGE, participant.seat());
         return started(new RepriseXaSession(this, id, domain, VpnXaResource.of(access, participant)));
     }
-
 }

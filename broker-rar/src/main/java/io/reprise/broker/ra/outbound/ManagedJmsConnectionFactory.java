@@ -19,8 +19,7 @@ import org.apache.qpid.jms.exceptions.JmsExceptionSupport;
 import org.jspecify.annotations.Nullable;
 
 /** The factory that the server binds for a connection definition; see {@link ConnectionMode}. Thread-safe. */
-public final class ManagedJmsConnectionFactory
-        extends FactoryOverloads implements Referenceable, Serializable {
+public final class ManagedJmsConnectionFactory extends FactoryOverloads implements Referenceable, Serializable {
     @Serial
     private static final long serialVersionUID = 1L;
 
@@ -33,30 +32,25 @@ public final class ManagedJmsConnectionFactory
         this.source = source;
     }
 
-
     @Override
     public Connection createConnection(@Nullable String user, @Nullable String password) throws JMSException {
         return source.open(user, password, RepriseConnectionFactory::createConnection, handle -> handle);
     }
-
 
     @Override
     public QueueConnection createQueueConnection(@Nullable String user, @Nullable String password) throws JMSException {
         return source.open(user, password, RepriseConnectionFactory::createQueueConnection, handle -> handle);
     }
 
-
     @Override
     public TopicConnection createTopicConnection(@Nullable String user, @Nullable String password) throws JMSException {
         return source.open(user, password, RepriseConnectionFactory::createTopicConnection, handle -> handle);
     }
 
-
     @Override
     public XAConnection createXAConnection(@Nullable String user, @Nullable String password) throws JMSException {
         return source.open(user, password, RepriseConnectionFactory::createXAConnection, handle -> handle);
     }
-
 
     @Override
     public XAQueueConnection createXAQueueConnection(@Nullable String user, @Nullable String password)
@@ -64,15 +58,11 @@ public final class ManagedJmsConnectionFactory
         return source.open(user, password, RepriseConnectionFactory::createXAQueueConnection, handle -> handle);
     }
 
-
     @Override
     public XATopicConnection createXATopicConnection(@Nullable String user, @Nullable String password)
             throws JMSException {
         return source.open(user, password, RepriseConnectionFactory::createXATopicConnection, handle -> handle);
     }
-
-
-
 
     @Override
     public JMSContext createContext(@Nullable String user, @Nullable String password, int sessionMode) {
@@ -86,7 +76,6 @@ public final class ManagedJmsConnectionFactory
             throw JmsExceptionSupport.createRuntimeException(e);
         }
     }
-
 
     @Override
     public XAJMSContext createXAContext(@Nullable String user, @Nullable String password) {

@@ -10,11 +10,25 @@ import java.util.function.Supplier;
  *
  * @param broker throws while the engine is not running
  */
-public record BrokerVpnAccess(Supplier<Broker> broker, Supplier<BranchRegistry> registry, String name) implements VpnAccess {
-@Override public MessageVpn vpn() { return broker.get().vpn(name); }
+public record BrokerVpnAccess(Supplier<Broker> broker, Supplier<BranchRegistry> registry, String name)
+        implements VpnAccess {
+    @Override
+    public MessageVpn vpn() {
+        return broker.get().vpn(name);
+    }
 
-@Override public BranchRegistry branches() { return registry.get(); }
+    @Override
+    public BranchRegistry branches() {
+        return registry.get();
+    }
 
-@Override public List<String> vpnNames() { return broker.get().vpnNames(); }
+    @Override
+    public List<String> vpnNames() {
+        return broker.get().vpnNames();
+    }
 
-@Override public VpnAccess sibling(String vpnName) { return new BrokerVpnAccess(broker, registry, vpnName); } }
+    @Override
+    public VpnAccess sibling(String vpnName) {
+        return new BrokerVpnAccess(broker, registry, vpnName);
+    }
+}

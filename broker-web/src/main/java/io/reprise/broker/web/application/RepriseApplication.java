@@ -68,7 +68,8 @@ public final class RepriseApplication extends Application {
     }
 
     public RepriseApplication(BrokerSource source, InstantSource clock) {
-        ConfigObjects objects = new ConfigObjects(); singletons = Set.of(
+        ConfigObjects objects = new ConfigObjects();
+        singletons = Set.of(
                 new ConfigVpns(),
                 new ConfigSpools(),
                 new Subscriptions(),

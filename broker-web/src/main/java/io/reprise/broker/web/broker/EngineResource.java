@@ -25,12 +25,15 @@ public class EngineResource {
     @EJB(lookup = Redelivery.JNDI_NAME)
     protected Redelivery redelivery;
 
-    @EJB(lookup = BrokerLocator.JNDI_NAME) private BrokerLocator lifecycle;
+    @EJB(lookup = BrokerLocator.JNDI_NAME)
+    private BrokerLocator lifecycle;
 
-/** Returns the broker, for operations that belong to none of the three features. */
-protected final Broker broker() { return lifecycle.broker(); }
+    /** Returns the broker, for operations that belong to none of the three features. */
+    protected final Broker broker() {
+        return lifecycle.broker();
+    }
 
-/** Has the container inject resources that the application constructed itself. */
+    /** Has the container inject resources that the application constructed itself. */
     public static void inject(Collection<Object> resources) {
         BeanManager beans = CDI.current().getBeanManager();
         InjectionTarget<EngineResource> target = beans.getInjectionTargetFactory(

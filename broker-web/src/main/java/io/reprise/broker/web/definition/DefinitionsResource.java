@@ -46,8 +46,6 @@ public final class DefinitionsResource extends EngineResource {
     private static final String OF_ALL = "config/definitions";
     private static final String OF_VPN = "config/msgVpns/{vpn}/definitions";
 
-
-
     @GET
     @Path(OF_ALL)
     @Conditional

@@ -11,8 +11,6 @@ import java.util.UUID;
 public final class AnyExceptionMapper extends ErrorMapper implements ExceptionMapper<Throwable> {
     private static final System.Logger LOG = SafeLogger.of(AnyExceptionMapper.class);
 
-
-
     @Override
     public Response toResponse(Throwable fault) {
         String incident = UUID.randomUUID().toString();
@@ -22,7 +20,6 @@ public final class AnyExceptionMapper extends ErrorMapper implements ExceptionMa
         }
         LOG.log(System.Logger.Level.ERROR, "incident " + incident + ": " + method + " " + uri.getPath(), fault);
         return answer(
-                ErrorCode.INTERNAL_ERROR,
-                "a fault of the broker; its log has the cause under incident " + incident);
+                ErrorCode.INTERNAL_ERROR, "a fault of the broker; its log has the cause under incident " + incident);
     }
 }

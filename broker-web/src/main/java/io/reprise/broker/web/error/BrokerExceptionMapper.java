@@ -9,15 +9,11 @@ import jakarta.ws.rs.ext.ExceptionMapper;
 public final class BrokerExceptionMapper extends ErrorMapper implements ExceptionMapper<BrokerException> {
     private static final System.Logger LOG = SafeLogger.of(BrokerExceptionMapper.class);
 
-
-
     @Override
     public Response toResponse(BrokerException refusal) {
         if (refusal.code().httpStatus() >= 500) {
             LOG.log(System.Logger.Level.DEBUG, "answered " + refusal.code().slug(), refusal);
         }
-        return answer(
-                refusal.code(),
-                String.valueOf(refusal.getMessage()));
+        return answer(refusal.code(), String.valueOf(refusal.getMessage()));
     }
 }

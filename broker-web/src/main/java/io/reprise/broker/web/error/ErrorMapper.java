@@ -8,8 +8,14 @@ import jakarta.ws.rs.core.UriInfo;
 
 /** An exception mapper that knows the current request. */
 @SuppressWarnings("NullAway.Init") // injected by JAX-RS
-abstract class ErrorMapper { @Context UriInfo uri;
+abstract class ErrorMapper {
+    @Context
+    UriInfo uri;
 
-@Context Request request;
+    @Context
+    Request request;
 
-final Response answer(ErrorCode code, String text) { return ErrorAnswers.of(code, text, request.getMethod(), uri); } }
+    final Response answer(ErrorCode code, String text) {
+        return ErrorAnswers.of(code, text, request.getMethod(), uri);
+    }
+}

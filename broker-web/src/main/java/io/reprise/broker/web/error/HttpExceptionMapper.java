@@ -9,7 +9,6 @@ import jakarta.ws.rs.ext.ExceptionMapper;
 /** Answers what the HTTP layer itself refused, in our shapes; its own texts, which name classes and patterns, are not shown. */
 public final class HttpExceptionMapper extends ErrorMapper implements ExceptionMapper<WebApplicationException> {
 
-
     @Override
     public Response toResponse(WebApplicationException refusal) {
         Response original = refusal.getResponse();

@@ -15,8 +15,6 @@ public final class MetricsResource extends EngineResource {
     /** Prometheus text format 0.0.4. */
     static final String PROMETHEUS_TEXT = "text/plain;version=0.0.4;charset=utf-8";
 
-
-
     @GET
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response metrics() throws IOException {

@@ -35,8 +35,6 @@ public final class AboutResource extends EngineResource {
     static final Columns VPN_COLUMNS =
             Columns.none().and(VpnCall.VPN_NAME, String.class).and("accessLevel", String.class);
 
-
-
     @GET
     @Path(ABOUT)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})

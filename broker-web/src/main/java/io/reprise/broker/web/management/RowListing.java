@@ -23,9 +23,16 @@ public final class RowListing implements Listing {
         this.source = source;
     }
 
-public RowListing(Columns columns, List<Row> rows) { this(columns, () -> rows); }
+    public RowListing(Columns columns, List<Row> rows) {
+        this(columns, () -> rows);
+    }
 
-private List<Row> rows() { if (rows == null) { rows = source.get().stream().sorted(Comparator.comparing(Row::name)).toList(); } return rows; }
+    private List<Row> rows() {
+        if (rows == null) {
+            rows = source.get().stream().sorted(Comparator.comparing(Row::name)).toList();
+        }
+        return rows;
+    }
 
     @Override
     public Columns columns() {
@@ -41,8 +48,6 @@ private List<Row> rows() { if (rows == null) { rows = source.get().stream().sort
         String lastName = piece.isEmpty() ? "" : piece.get(piece.size() - 1).name();
         return new Piece(piece, lastName, piece.size() < limit);
     }
-
-
 
     @Override
     public int total() {

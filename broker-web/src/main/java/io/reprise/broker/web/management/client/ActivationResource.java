@@ -49,8 +49,6 @@ public final class ActivationResource extends EngineResource {
             .and("deliveredMsgs", Long.class)
             .and("failedMsgs", Long.class);
 
-
-
     @GET
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})

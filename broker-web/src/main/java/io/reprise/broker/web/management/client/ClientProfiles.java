@@ -50,8 +50,6 @@ public final class ClientProfiles extends EngineResource {
             .and(NAME, String.class)
             .andLike(VALUES);
 
-
-
     @GET
     @Path(READ)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})

@@ -51,8 +51,6 @@ public final class ClientResource extends EngineResource {
             .and("demotedMsgs", Long.class)
             .and("directDiscards", Long.class);
 
-
-
     @GET
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})

@@ -55,8 +55,6 @@ public final class ConnectionResource extends EngineResource {
             .and("receivedBytes", Long.class)
             .and("sentBytes", Long.class);
 
-
-
     @GET
     @Path("monitor/msgVpns/{vpn}/listeners")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})

@@ -33,8 +33,6 @@ public final class FlowResource extends EngineResource {
     private static final String COLLECTION =
             "monitor/msgVpns/{vpn}/{collection:queues|topicEndpoints}/{name}/" + SEGMENT;
 
-
-
     @GET
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})

@@ -55,8 +55,6 @@ public final class MqttSessionResource extends EngineResource {
 
     private static final String COLLECTION = "msgVpns/{vpn}/mqttSessions";
 
-
-
     @GET
     @Path("monitor/" + COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})

@@ -31,16 +31,11 @@ public final class RejectionResource extends EngineResource {
             .and("reason", String.class)
             .and(REJECTED, Long.class);
 
-
-
     @GET
     @Path("monitor/msgVpns/{vpn}/rejections")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response ofVpn(@BeanParam VpnCall call) {
-        return list(
-                call,
-                () -> broker().administration(call.vpn()).rejections(),
-                call.link("monitor", "rejections"));
+        return list(call, () -> broker().administration(call.vpn()).rejections(), call.link("monitor", "rejections"));
     }
 
     @GET

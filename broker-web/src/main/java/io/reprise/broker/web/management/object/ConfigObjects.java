@@ -53,8 +53,6 @@ public final class ConfigObjects extends EngineResource {
     private static final String OWNED_OBJECT = OWNED + "/{name}";
     private static final String CONFIG = "config";
 
-
-
     @GET
     @Path(READ + COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
@@ -80,9 +78,7 @@ public final class ConfigObjects extends EngineResource {
         ObjectView view = call.existing(objects(call));
         if (ObjectCall.hasFigures(call.kind(), api)) {
             Response known = call.preconditions().unchangedUnversioned();
-            return known == null
-                    ? query.answer(call.row(view, api, broker())).build()
-                    : known;
+            return known == null ? query.answer(call.row(view, api, broker())).build() : known;
         }
         Response unchanged = call.preconditions().unchanged(view.version());
         return unchanged == null ? answer(query, call, view, api) : unchanged;

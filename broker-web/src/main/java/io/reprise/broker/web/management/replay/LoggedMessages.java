@@ -33,8 +33,8 @@ public final class LoggedMessages extends EngineResource {
 
     private final InstantSource clock;
 
-    public LoggedMessages( InstantSource clock) {
-        
+    public LoggedMessages(InstantSource clock) {
+
         this.clock = clock;
     }
 

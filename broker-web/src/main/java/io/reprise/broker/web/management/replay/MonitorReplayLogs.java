@@ -49,8 +49,6 @@ public final class MonitorReplayLogs extends EngineResource {
             .and("loggedBytesLastMinute", Long.class)
             .and("trimmedBytesLastMinute", Long.class);
 
-
-
     @GET
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})

@@ -35,8 +35,6 @@ public final class AlarmResource extends EngineResource {
             .and("since", Long.class)
             .and("cleared", Long.class);
 
-
-
     @GET
     @Path("monitor/msgVpns/{vpn}/alarms")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})

@@ -23,7 +23,6 @@ import java.io.InputStream;
 @Consumes(MediaType.APPLICATION_JSON)
 public final class ClearStats extends EngineResource {
 
-
     @PUT
     @Path("action/msgVpns/{vpn}/clearStats")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})

@@ -61,8 +61,6 @@ public final class ConfigVpns extends EngineResource {
             "clientProfiles",
             "definitions");
 
-
-
     @GET
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})

@@ -60,8 +60,6 @@ public final class MonitorVpns extends EngineResource {
             "alarms",
             "rejections");
 
-
-
     @GET
     @Path("monitor/msgVpns")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})

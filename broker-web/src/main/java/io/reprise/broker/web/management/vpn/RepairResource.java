@@ -30,8 +30,6 @@ public final class RepairResource extends EngineResource {
     private static final String DRY_RUN = "dryRun";
     private static final String ACCEPT_LOSS = "acceptLoss";
 
-
-
     @PUT
     @Path("action/msgVpns/{vpn}/repairLog")
     @RolesAllowed(Roles.ADMIN)

@@ -47,8 +47,8 @@ public final class TransactionResource extends EngineResource {
 
     private final InstantSource clock;
 
-    public TransactionResource( InstantSource clock) {
-        
+    public TransactionResource(InstantSource clock) {
+
         this.clock = clock;
     }
 
