@@ -9,8 +9,6 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.ra.xa.VpnAccess;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import javax.transaction.xa.XAResource;
-import org.jspecify.annotations.Nullable;
 
 /** Without a transaction, one by one: acknowledged, durably, after the listener has returned; released if it threw. */
 final class AutoSettlement implements Settlement {
@@ -25,17 +23,6 @@ final class AutoSettlement implements Settlement {
     }
 
     @Override
-    public @Nullable XAResource resource() {
-        return null;
-    }
-
-    @Override
-    public void begin(Delivery delivery) {}
-
-    @Override
-    public void voteRollback() {}
-
-    @Override
     public Ending end(Delivery delivery, Attempt attempt) {
         if (attempt.wasRefused()) {
             receiver.settle(delivery.token(), Outcome.RELEASE);
@@ -47,12 +34,6 @@ final class AutoSettlement implements Settlement {
         receiver.settle(delivery.token(), Outcome.FAIL);
         return Ending.FAILED;
     }
-
-    @Override
-    public void idle() {}
-
-    @Override
-    public void close() {}
 
     private boolean acknowledged(Delivery delivery) {
         try {

@@ -12,7 +12,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.function.LongSupplier;
-import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,11 +37,6 @@ final class DupsOkSettlement implements Settlement {
         this.nanoTime = nanoTime;
     }
 
-    @Override
-    public @Nullable XAResource resource() {
-        return null;
-    }
-
     /** What is overdue does not wait for a listener that may take long. */
     @Override
     public void begin(Delivery delivery) {
@@ -50,9 +44,6 @@ final class DupsOkSettlement implements Settlement {
             flush();
         }
     }
-
-    @Override
-    public void voteRollback() {}
 
     @Override
     public Ending end(Delivery delivery, Attempt attempt) {

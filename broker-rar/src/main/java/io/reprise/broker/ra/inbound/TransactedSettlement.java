@@ -66,12 +66,6 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
     }
 
     @Override
-    public void idle() {}
-
-    @Override
-    public void close() {}
-
-    @Override
     public void join(Branch joined) {
         if (branch == joined) {
             return;

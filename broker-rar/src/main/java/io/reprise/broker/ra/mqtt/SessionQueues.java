@@ -107,7 +107,7 @@ final class SessionQueues {
     }
 
     Optional<EndpointView> find(String vpn, String name) {
-        return context.broker().administration(vpn).endpoint(EndpointKind.QUEUE, name);
+        return endpoints(Caller.management(vpn)).endpoint(EndpointKind.QUEUE, name);
     }
 
     EndpointAdministration endpoints(Caller caller) {
