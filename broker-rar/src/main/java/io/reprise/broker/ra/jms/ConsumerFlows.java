@@ -1,0 +1,133 @@
+package io.reprise.broker.ra.jms;
+
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.DurableSubscription;
+import io.reprise.broker.model.delivery.DurableSubscription.Sharing;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.delivery.TemporaryEndpoint;
+import io.reprise.broker.model.delivery.TemporaryRequest;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointName;
+import io.reprise.broker.model.endpoint.Prefetch;
+import io.reprise.broker.model.endpoint.RedeliveryOverride;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.ra.jms.ConsumerRequest.Kind;
+import io.reprise.broker.ra.jms.options.DestinationOptions;
+import io.reprise.broker.ra.jms.options.ReplayWish;
+import io.reprise.broker.ra.live.LiveFlow;
+import io.reprise.broker.ra.live.LivePlace;
+import io.reprise.broker.ra.live.LiveWish;
+import java.time.InstantSource;
+import java.util.List;
+
+/**
+ * Binds a client's consumers to a queue, a durable or temporary topic endpoint, or the live side. Thread-safe.
+ *
+ * @param clock from which relative replay times count back
+ */
+public record ConsumerFlows(Broker broker, Caller caller, MessageVpn vpn, InstantSource clock) {
+    /**
+     * Binds a consumer and starts the replay that it asks for. Blocks.
+     *
+     * @throws BrokerException if the engine refuses; then nothing is bound
+     */
+    public Flow open(ConsumerRequest request) {
+        request.destination().replay().ifPresent(wish -> requireReplayable(request, wish));
+        request.destination().live().ifPresent(wish -> requirePlainTopic(request, wish));
+        Flow flow = flow(request);
+        try {
+            request.destination().replay().ifPresent(wish -> wish.ask(flow, clock));
+            return flow;
+        } catch (RuntimeException e) {
+            flow.close();
+            throw e;
+        }
+    }
+
+    private Flow flow(ConsumerRequest request) {
+        DestinationOptions destination = request.destination();
+        return switch (request.kind()) {
+            case QUEUE ->
+                bind(
+                        request,
+                        EndpointKind.QUEUE,
+                        EndpointName.of(destination.name()).text(),
+                        List.of());
+            case DURABLE, SHARED_DURABLE -> durable(request);
+            case TOPIC, SHARED ->
+                destination.live().map(wish -> live(request, wish)).orElseGet(() -> temporary(request));
+        };
+    }
+
+    private Flow live(ConsumerRequest request, LiveWish wish) {
+        TopicFilter topic = TopicFilter.ofDirectSubscriber(request.destination().name());
+        return LiveFlow.open(vpn, topic, wish, request.selector(), request.clientName(), new LivePlace());
+    }
+
+    private Flow temporary(ConsumerRequest request) {
+        TopicFilter topic = TopicFilter.of(request.destination().name());
+        TemporaryRequest wanted = request.shared()
+                ? new TemporaryRequest.SharedSubscription(
+                        request.subscription(), topic, request.selector(), request.standard())
+                : new TemporaryRequest.Subscription(topic, request.selector(), request.standard());
+        TemporaryEndpoint endpoint = broker.routing().createTemporary(caller, wanted);
+        try {
+            return new OwningFlow(bind(request, endpoint.kind(), endpoint.name(), List.of()), endpoint);
+        } catch (RuntimeException e) {
+            endpoint.close();
+            throw e;
+        }
+    }
+
+    private Flow durable(ConsumerRequest request) {
+        TopicFilter topic = TopicFilter.of(request.destination().name());
+        Sharing sharing = request.shared() ? Sharing.SHARED : Sharing.UNSHARED;
+        broker.routing()
+                .subscribe(
+                        caller,
+                        new DurableSubscription(
+                                request.subscription(), topic, request.selector(), sharing, request.standard()));
+        return bind(request, EndpointKind.TOPIC_ENDPOINT, request.subscription(), List.of(topic));
+    }
+
+    /** A topic endpoint applies the selector itself. */
+    private Flow bind(ConsumerRequest request, EndpointKind kind, String name, List<TopicFilter> topics) {
+        String selector = kind == EndpointKind.QUEUE ? request.selector() : "";
+        return broker.redelivery()
+                .bind(
+                        caller,
+                        new BindRequest(
+                                kind,
+                                name,
+                                request.clientName(),
+                                selector,
+                                Prefetch.INHERIT,
+                                RedeliveryOverride.NONE,
+                                topics));
+    }
+
+    private static void requireReplayable(ConsumerRequest request, ReplayWish wish) {
+        if (request.kind() != Kind.QUEUE && !request.durable()) {
+            throw BrokerException.refused(
+                    ErrorCode.REPLAY_TEMPORARY_ENDPOINT, wish.toString(), "no durable subscription", "a durable one");
+        }
+        if (request.shared()) {
+            throw BrokerException.refused(
+                    ErrorCode.REPLAY_NOT_EXCLUSIVE, wish.toString(), "a shared subscription", "an unshared one");
+        }
+    }
+
+    /** A live subscriber has no endpoint. */
+    private static void requirePlainTopic(ConsumerRequest request, LiveWish wish) {
+        if (request.kind() != Kind.TOPIC) {
+            String actual = request.kind() == Kind.QUEUE ? "a queue" : "a durable or shared subscription";
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER, wish.toString(), actual, "a topic, for this consumer alone");
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.reprise.broker.ra.jms;
+
+import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.ra.jms.options.DestinationOptions;
+
+/**
+ * What a Jakarta Messaging or AMQP consumer asks for.
+ *
+ * @param subscription the {@link SubscriptionEndpoint} name of a durable or shared subscription; otherwise empty
+ * @param selector empty for all messages
+ * @param standard whether a new endpoint gets the Jakarta Messaging defaults
+ */
+public record ConsumerRequest(
+        Kind kind,
+        DestinationOptions destination,
+        String subscription,
+        String selector,
+        String clientName,
+        boolean standard) {
+    /** A queue, or one of the four kinds of topic subscription [JMS 3.1 §8.3]. */
+    public enum Kind {
+        QUEUE,
+        TOPIC,
+        SHARED,
+        DURABLE,
+        SHARED_DURABLE;
+
+        public static Kind ofTopic(boolean durable, boolean shared) {
+            if (durable) {
+                return shared ? SHARED_DURABLE : DURABLE;
+            }
+            return shared ? SHARED : TOPIC;
+        }
+    }
+
+    /** Adds a condition to a selector, which is checked first so that a syntax error refers to the application's own text. */
+    public static String narrowed(MessageVpn vpn, String selector, String condition) {
+        vpn.selector(selector);
+        return selector.isEmpty() ? condition : "(" + condition + ") AND (" + selector + ")";
+    }
+
+    public boolean durable() {
+        return kind == Kind.DURABLE || kind == Kind.SHARED_DURABLE;
+    }
+
+    boolean shared() {
+        return kind == Kind.SHARED || kind == Kind.SHARED_DURABLE;
+    }
+}
