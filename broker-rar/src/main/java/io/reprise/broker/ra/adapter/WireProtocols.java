@@ -2,6 +2,7 @@ package io.reprise.broker.ra.adapter;
 
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.wire.Protocol;
+import io.reprise.broker.ra.amqp.AmqpTransport;
 import io.reprise.broker.ra.mqtt.MqttProtocol;
 import io.reprise.broker.ra.wire.WireContext;
 import io.reprise.broker.ra.wire.WireHost;
@@ -20,6 +21,7 @@ public final class WireProtocols {
     public static WireServer start(Broker broker, WireSettings settings, WireHost host) {
         Map<Protocol, Function<WireContext, WireProtocol>> protocols = new EnumMap<>(Protocol.class);
         protocols.put(Protocol.MQTT, MqttProtocol::new);
+        protocols.put(Protocol.AMQP, context -> AmqpTransport::accept);
         return WireServer.start(broker, settings, host, protocols);
     }
 }

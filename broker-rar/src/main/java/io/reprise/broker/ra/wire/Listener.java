@@ -6,7 +6,6 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.ssl.SslHandler;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.Alarms;
@@ -17,7 +16,6 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /** One port. While it cannot be opened, an alarm says why. Guarded by the {@link WireServer}. */
@@ -83,7 +81,9 @@ final class Listener {
                     @Override
                     protected void initChannel(Channel channel) {
                         if (tls != null) {
-                            channel.pipeline().addLast(tlsHandler(tls));
+                            channel.pipeline()
+                                    .addLast(new TlsHandler(
+                                            tls, context.threads().logins()));
                         }
                         acceptor.accept(channel, view);
                     }
@@ -94,14 +94,6 @@ final class Listener {
             throw new IOException(bound.cause().getMessage(), bound.cause());
         }
         return bound.channel();
-    }
-
-    private SslHandler tlsHandler(SSLContext tls) {
-        SSLEngine engine = tls.createSSLEngine();
-        engine.setUseClientMode(false);
-        SslHandler handler = new SslHandler(engine, context.threads().logins());
-        handler.setHandshakeTimeoutMillis(0); // The login timeout covers the handshake.
-        return handler;
     }
 
     private ListenerView onPort(int port) {

@@ -25,6 +25,7 @@ public final class SuiteServer {
                 .withProperty("reprise.web.push.allowedTargets", "127.0.0.1")
                 // Recovery otherwise waits 20 seconds before it rolls back a branch that has no commit record.
                 .withProperty("JTAEnvironmentBean.orphanSafetyInterval", "3000")
+                .withProperties(Listeners.onFreePort("amqp"))
                 .withMdbPool(30)
                 .withRecoveryEvery(1);
         for (ApplicationUser user : SuiteUsers.ALL) {

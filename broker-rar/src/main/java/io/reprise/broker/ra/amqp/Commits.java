@@ -1,0 +1,78 @@
+package io.reprise.broker.ra.amqp;
+
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.ra.wire.WireConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Tracks a connection's publishes and settlements until the engine reports their outcomes. */
+final class Commits {
+    /** Credit counts messages, so reading also stops while this much is unconfirmed. */
+    private static final long MAX_UNCONFIRMED_BYTES = 1 << 20;
+
+    private final WireConnection wire;
+    private final FrameReader reader;
+    private final List<Runnable> waiting = new ArrayList<>();
+    private int pending;
+    private long pendingBytes;
+
+    Commits(WireConnection wire, FrameReader reader) {
+        this.wire = wire;
+        this.reader = reader;
+    }
+
+    /** Reports an outcome on the event loop. An unknown outcome closes the connection instead, leaving the transfer unsettled. */
+    void track(PendingOutcome commit, long bytes, Consumer<CommitOutcome> then) {
+        pending++;
+        addBytes(bytes);
+        commit.whenSettled(wire::execute, outcome -> {
+            addBytes(-bytes);
+            try {
+                report(outcome, then);
+            } finally {
+                pending--;
+                while (pending == 0 && !waiting.isEmpty()) {
+                    waiting.remove(0).run();
+                }
+            }
+        });
+    }
+
+    private void report(CommitOutcome outcome, Consumer<CommitOutcome> then) {
+        if (outcome instanceof CommitOutcome.Unknown unknown) {
+            wire.disconnect(CloseReason.UNAVAILABLE, ErrorCode.OUTCOME_UNKNOWN.slug() + ": " + unknown.text());
+        } else if (outcome instanceof CommitOutcome.Rejected rejected && AmqpErrors.endsConnection(rejected.code())) {
+            wire.disconnect(CloseReason.UNAVAILABLE, rejected.text());
+        } else {
+            then.accept(outcome);
+        }
+    }
+
+    private void addBytes(long bytes) {
+        boolean wasFull = pendingBytes > MAX_UNCONFIRMED_BYTES;
+        pendingBytes += bytes;
+        boolean full = pendingBytes > MAX_UNCONFIRMED_BYTES;
+        if (full && !wasFull) {
+            reader.hold();
+        } else if (wasFull && !full) {
+            reader.resume();
+        }
+    }
+
+    /** Runs an action when every tracked outcome is known, and reads no frames until then. */
+    void afterAll(Runnable action) {
+        if (pending == 0) {
+            action.run();
+        } else {
+            reader.hold();
+            waiting.add(() -> {
+                action.run();
+                reader.resume();
+            });
+        }
+    }
+}

@@ -1,0 +1,221 @@
+package io.reprise.broker.ra.amqp;
+
+import io.reprise.broker.model.consumer.DeliveryHandler;
+import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.consumer.RemoteReceiver;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.delivery.FlowEnd;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.ra.jms.ConsumerRequest;
+import java.util.Objects;
+import org.apache.qpid.protonj2.engine.OutgoingDelivery;
+import org.apache.qpid.protonj2.engine.Sender;
+import org.apache.qpid.protonj2.types.Binary;
+import org.apache.qpid.protonj2.types.messaging.Accepted;
+import org.apache.qpid.protonj2.types.messaging.Modified;
+import org.apache.qpid.protonj2.types.messaging.Received;
+import org.apache.qpid.protonj2.types.messaging.Rejected;
+import org.apache.qpid.protonj2.types.messaging.Source;
+import org.apache.qpid.protonj2.types.transactions.TransactionalState;
+import org.apache.qpid.protonj2.types.transport.DeliveryState;
+import org.jspecify.annotations.Nullable;
+
+/** Delivers from a queue, a subscription or the live side, and translates the client's outcomes. */
+final class ConsumerLink extends OutgoingLink implements DeliveryHandler {
+    private @Nullable Binding binding;
+    private volatile @Nullable RemoteReceiver receiver;
+
+    private record Binding(Source source, ConsumerRequest request, Flow flow) {}
+
+    ConsumerLink(AmqpConnection connection, Sender proton) {
+        super(connection, proton);
+    }
+
+    @Override
+    void bind() {
+        Nodes nodes = connection.nodes();
+        Source source = proton.getRemoteSource() == null
+                ? nodes.findSubscription(proton.getName(), proton.getRemoteDesiredCapabilities())
+                : Termini.withSupportedFilters(proton.getRemoteSource());
+        if (source.isDynamic()) {
+            source.setAddress(createDynamicNode(source.getCapabilities()).text());
+        }
+        ConsumerRequest request = nodes.consumerRequest(proton.getName(), source);
+        binding = new Binding(source, request, nodes.bind(request));
+    }
+
+    @Override
+    void open() {
+        Binding bound = Objects.requireNonNull(binding);
+        try {
+            receiver = connection.consumers().attach(bound.flow(), this);
+        } catch (BrokerException e) {
+            fail(e);
+            return;
+        }
+        proton.deliveryStateUpdatedHandler(this::onDisposition);
+        open(bound.source(), bound.request().destination().live().isPresent());
+    }
+
+    private RemoteReceiver receiver() {
+        return Objects.requireNonNull(receiver);
+    }
+
+    @Override
+    void request(int messages) {
+        receiver().addCredit(messages);
+    }
+
+    @Override
+    int revoke() {
+        return receiver().revokeCredit();
+    }
+
+    @Override
+    void drain() {
+        receiver().drain();
+    }
+
+    @Override
+    public void onDelivery(Delivery delivery) {
+        try {
+            Encoded message = encode(delivery, delivery.token());
+            int cancelled = isCongested() ? revoke() : 0;
+            wire.execute(() -> send(message, cancelled));
+        } catch (RuntimeException e) {
+            onEnd(new FlowEnd(ErrorCode.INTERNAL_ERROR, "Message " + delivery.msgId() + " cannot be encoded: " + e));
+            throw e;
+        }
+    }
+
+    @Override
+    public void onDrained(int unusedCredit) {
+        wire.execute(() -> drained(unusedCredit));
+    }
+
+    @Override
+    public void onEnd(FlowEnd end) {
+        wire.execute(() -> {
+            if (isActive()) {
+                fail(new BrokerException(
+                        end.code() == ErrorCode.NOT_FOUND ? ErrorCode.ENDPOINT_DELETED : end.code(), end.reason()));
+            }
+        });
+    }
+
+    @Override
+    void sentPresettled(long token) {
+        if (token != Delivery.NO_TOKEN) {
+            receiver().settle(token, Outcome.ACCEPT).whenSettled(wire::execute, this::requireAcknowledged);
+        }
+    }
+
+    @Override
+    boolean giveBack(long token) {
+        if (token != Delivery.NO_TOKEN) {
+            receiver().settle(token, Outcome.RELEASE);
+        }
+        return token != Delivery.NO_TOKEN;
+    }
+
+    private void onDisposition(OutgoingDelivery transfer) {
+        Long token = transfer.getLinkedResource();
+        DeliveryState state = transfer.getRemoteState();
+        Object outcome = state instanceof TransactionalState transactional ? transactional.getOutcome() : state;
+        boolean undecided = (outcome == null || outcome instanceof Received) && !transfer.isRemotelySettled();
+        if (token == null || undecided) {
+            return;
+        }
+        transfer.setLinkedResource(null);
+        Outcome effect = effectOf(outcome);
+        if (state instanceof TransactionalState transactional
+                && (effect == Outcome.ACCEPT || effect == Outcome.REJECT)) {
+            enlist(transactional.getTxnId(), transfer, token, effect);
+        } else if (outcome instanceof Modified modified && modified.isUndeliverableHere()) {
+            receiver().withhold(token);
+            confirm(transfer, state);
+        } else if (isActive()) {
+            settle(transfer, token, effect, state);
+        }
+    }
+
+    private static Outcome effectOf(@Nullable Object outcome) {
+        if (outcome instanceof Accepted) {
+            return Outcome.ACCEPT;
+        }
+        if (outcome instanceof Rejected) {
+            return Outcome.REJECT;
+        }
+        return outcome instanceof Modified modified && modified.isDeliveryFailed() ? Outcome.FAIL : Outcome.RELEASE;
+    }
+
+    private void enlist(Binary transactionId, OutgoingDelivery transfer, long token, Outcome effect) {
+        LocalTransaction transaction = connection.transactions().get(transactionId);
+        if (transaction == null) {
+            fail(LocalTransaction.UNKNOWN_ID);
+            return;
+        }
+        Delivery delivery = receiver().enlist(token);
+        if (effect == Outcome.ACCEPT && delivery != null) {
+            transaction.acknowledge(delivery);
+        }
+        transaction.onCompletion(committed -> {
+            if (!committed) {
+                settle(transfer, token, Outcome.FAIL, new Modified(true, false));
+            } else if (effect == Outcome.REJECT) {
+                settle(transfer, token, effect, new Rejected());
+            } else {
+                confirm(transfer, Accepted.getInstance());
+            }
+        });
+    }
+
+    private void settle(OutgoingDelivery transfer, long token, Outcome effect, @Nullable DeliveryState answer) {
+        connection.commits().track(receiver().settle(token, effect), 0, outcome -> {
+            if (effect == Outcome.ACCEPT) {
+                requireAcknowledged(outcome);
+            }
+            confirm(transfer, answer);
+        });
+    }
+
+    /** AMQP cannot refuse an outcome. Closing the connection returns the message, marked as possibly seen. */
+    private void requireAcknowledged(CommitOutcome outcome) {
+        if (outcome instanceof CommitOutcome.Rejected rejected) {
+            wire.disconnect(CloseReason.UNAVAILABLE, "An acknowledgement was not stored: " + rejected.text());
+        }
+    }
+
+    private void confirm(OutgoingDelivery transfer, @Nullable DeliveryState answer) {
+        if (isActive()) {
+            transfer.disposition(answer, true);
+        }
+    }
+
+    @Override
+    void stop() {
+        super.stop();
+        if (receiver != null) {
+            receiver().close();
+        }
+    }
+
+    @Override
+    void unbind() {
+        if (binding != null) {
+            binding.flow().close();
+        }
+        super.unbind();
+    }
+
+    @Override
+    void deleteTerminus() {
+        if (binding != null && binding.request().durable()) {
+            connection.nodes().unsubscribe(binding.request());
+        }
+    }
+}

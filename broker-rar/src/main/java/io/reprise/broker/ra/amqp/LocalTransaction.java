@@ -1,0 +1,90 @@
+package io.reprise.broker.ra.amqp;
+
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.qpid.protonj2.types.transactions.TransactionErrors;
+import org.apache.qpid.protonj2.types.transport.ErrorCondition;
+import org.jspecify.annotations.Nullable;
+
+/** The sends and acceptances of one AMQP transaction, committed as one {@link WorkUnit}. */
+final class LocalTransaction {
+    static final ErrorCondition UNKNOWN_ID =
+            new ErrorCondition(TransactionErrors.UNKNOWN_ID, "The transaction is not declared on this connection");
+
+    private final AmqpConnection connection;
+    private final WorkUnit unit = new WorkUnit();
+    private final List<Consumer<Boolean>> completions = new ArrayList<>();
+    private CommitOutcome.@Nullable Rejected refusal;
+    private long reservedBytes;
+
+    LocalTransaction(AmqpConnection connection) {
+        this.connection = connection;
+    }
+
+    /** Adds a message and takes over its reservation. A refusal also prevents the commit, because clients do not wait for transacted sends. */
+    void publish(Supplier<Message> decoder, long bytes) {
+        reservedBytes += bytes;
+        try {
+            Message message = decoder.get();
+            if (!message.deliveryMode().isGuaranteed()) {
+                throw new BrokerException(
+                        ErrorCode.DIRECT_IN_TRANSACTION, "A direct message cannot be sent in a transaction");
+            }
+            unit.publish(connection.vpn().requirePublish(message));
+        } catch (BrokerException e) {
+            refusal = new CommitOutcome.Rejected(e.code(), String.valueOf(e.getMessage()));
+            throw e;
+        }
+    }
+
+    void acknowledge(Delivery delivery) {
+        unit.acknowledge(delivery);
+    }
+
+    /** Registers an action that learns whether the transaction committed. */
+    void onCompletion(Consumer<Boolean> action) {
+        completions.add(action);
+    }
+
+    /** Commits, or rolls back and reports why. */
+    void commit(Runnable committed, Consumer<ErrorCondition> rolledBack) {
+        connection.commits().track(submit(), reservedBytes, outcome -> {
+            if (outcome instanceof CommitOutcome.Rejected rejected) {
+                // Qpid JMS would report the condition amqp:transaction:rollback as "in doubt" (docs/adr/0050).
+                rollback(() -> rolledBack.accept(AmqpErrors.of(rejected.code(), "Rolled back: " + rejected.text())));
+            } else {
+                complete(true);
+                committed.run();
+            }
+        });
+    }
+
+    private PendingOutcome submit() {
+        if (refusal != null) {
+            return PendingOutcome.of(refusal);
+        }
+        return unit.isEmpty()
+                ? PendingOutcome.of(new CommitOutcome.Stored(0, 0))
+                : connection.publisher().submit(unit);
+    }
+
+    /** Reports when the accepted messages are back on their endpoints, so that the client receives them first again. */
+    void rollback(Runnable done) {
+        complete(false);
+        connection.commits().afterAll(done);
+    }
+
+    private void complete(boolean committed) {
+        connection.transport().wire().release(reservedBytes);
+        completions.forEach(action -> action.accept(committed));
+    }
+}

@@ -1,0 +1,175 @@
+package io.reprise.broker.ra.amqp.message;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.StoredMessage;
+import io.reprise.broker.model.message.BodyKind;
+import io.reprise.broker.model.message.DeliveryMode;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.TypedValues;
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.ra.jms.message.InboundMessages;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.qpid.protonj2.buffer.ProtonBuffer;
+import org.apache.qpid.protonj2.buffer.impl.ProtonByteArrayBuffer;
+import org.apache.qpid.protonj2.codec.CodecFactory;
+import org.apache.qpid.protonj2.codec.Encoder;
+import org.apache.qpid.protonj2.codec.EncoderState;
+import org.apache.qpid.protonj2.codec.EncodingCodes;
+import org.apache.qpid.protonj2.types.Binary;
+import org.apache.qpid.protonj2.types.Symbol;
+import org.apache.qpid.protonj2.types.messaging.AmqpSequence;
+import org.apache.qpid.protonj2.types.messaging.AmqpValue;
+import org.apache.qpid.protonj2.types.messaging.ApplicationProperties;
+import org.apache.qpid.protonj2.types.messaging.Data;
+import org.apache.qpid.protonj2.types.messaging.Header;
+import org.apache.qpid.protonj2.types.messaging.MessageAnnotations;
+import org.apache.qpid.protonj2.types.messaging.Properties;
+import org.apache.qpid.protonj2.types.messaging.Section;
+import org.jspecify.annotations.Nullable;
+
+/** Encodes a stored message for an AMQP consumer. */
+public final class AmqpEncoder {
+    private static final Encoder ENCODER = CodecFactory.getDefaultEncoder();
+    private static final long MAX_UINT = 0xFFFF_FFFFL;
+
+    private final StoredMessage stored;
+    private final Message message;
+    private final ProtonBuffer out;
+    private final EncoderState state = ENCODER.newEncoderState();
+
+    private AmqpEncoder(StoredMessage stored) {
+        this.stored = stored;
+        message = stored.message();
+        out = new ProtonByteArrayBuffer(message.sizeBytes() + 512);
+    }
+
+    /** Returns the payload of a transfer. Any thread. */
+    public static ProtonBuffer encode(StoredMessage stored, long nowMillis) {
+        AmqpEncoder encoder = new AmqpEncoder(stored);
+        AmqpEnvelope envelope = AmqpEnvelope.of(encoder.message);
+        encoder.writeHeader(envelope == null ? encoder.message.priority() : envelope.priority(), nowMillis);
+        if (envelope == null) {
+            encoder.writeConverted();
+        } else {
+            encoder.writeOriginal(envelope);
+        }
+        return encoder.out;
+    }
+
+    private void writeHeader(int priority, long nowMillis) {
+        boolean doubted = stored instanceof Delivery delivery && delivery.doubted();
+        Header header = new Header()
+                .setDurable(message.deliveryMode() == DeliveryMode.PERSISTENT)
+                .setPriority((byte) priority)
+                .setDeliveryCount(stored.deliveryCount() - (doubted ? 0L : 1L));
+        long ttlMillis = stored.expirationMillis() > 0 ? Math.max(1, stored.expirationMillis() - nowMillis) : 0;
+        if (ttlMillis > 0 && ttlMillis < MAX_UINT) {
+            header.setTimeToLive(ttlMillis);
+        }
+        write(header);
+    }
+
+    /** The publisher's annotations are copied as bytes, because decoding loses types such as timestamp. */
+    private void writeOriginal(AmqpEnvelope envelope) {
+        Map<Symbol, Object> annotations = BrokerAnnotations.of(stored);
+        out.writeByte(EncodingCodes.DESCRIBED_TYPE_INDICATOR);
+        write(MessageAnnotations.DESCRIPTOR_CODE);
+        int sizeOffset = out.writeByte(EncodingCodes.MAP32).getWriteOffset();
+        out.writeInt(0)
+                .writeInt(2 * (envelope.annotationCount() + annotations.size()))
+                .writeBytes(envelope.annotations());
+        annotations.forEach((key, value) -> {
+            write(key);
+            write(value);
+        });
+        out.setInt(sizeOffset, out.getWriteOffset() - sizeOffset - Integer.BYTES);
+        envelope.writeBareMessage(out, message.body());
+    }
+
+    private void writeConverted() {
+        Map<Symbol, Object> annotations = BrokerAnnotations.of(stored);
+        annotations.put(JmsMapping.MESSAGE_TYPE, (byte) JmsMapping.MESSAGE_TYPES.indexOf(message.bodyKind()));
+        if (message.deliveryTimeMillis() > 0) {
+            annotations.put(JmsMapping.DELIVERY_TIME, message.deliveryTimeMillis());
+        }
+        write(new MessageAnnotations(annotations));
+        Properties fields = fields();
+        Map<String, Object> properties = new LinkedHashMap<>(message.properties());
+        if (properties.get(JmsMapping.GROUP_ID) instanceof String group) {
+            fields.setGroupId(group);
+            properties.remove(JmsMapping.GROUP_ID);
+        }
+        if (properties.get(JmsMapping.GROUP_SEQUENCE) instanceof Integer sequence) {
+            fields.setGroupSequence(Integer.toUnsignedLong(sequence));
+            properties.remove(JmsMapping.GROUP_SEQUENCE);
+        }
+        write(fields);
+        if (!properties.isEmpty()) {
+            write(new ApplicationProperties(properties));
+        }
+        write(body());
+    }
+
+    private Properties fields() {
+        Properties fields = new Properties()
+                .setMessageId(JmsMapping.idValue(message.messageId()))
+                .setCorrelationId(JmsMapping.idValue(message.correlationId()))
+                .setTo(Address.of(message.topic()).text())
+                .setSubject(message.type())
+                .setContentType(contentType());
+        if (message.replyTo() != null) {
+            fields.setReplyTo(Address.of(message.replyTo()).text());
+        }
+        if (message.senderTimestampMillis() > 0) {
+            fields.setCreationTime(message.senderTimestampMillis());
+        }
+        if (stored.expirationMillis() > 0) {
+            fields.setAbsoluteExpiryTime(stored.expirationMillis());
+        }
+        return fields;
+    }
+
+    private @Nullable String contentType() {
+        if (message.bodyKind() == BodyKind.OBJECT) {
+            return JmsMapping.SERIALIZED_OBJECT;
+        }
+        return InboundMessages.hasText(message) ? message.contentType() : null;
+    }
+
+    private Section<?> body() {
+        byte[] body = message.body();
+        return switch (message.bodyKind()) {
+            case NONE -> new AmqpValue<>(null);
+            case TEXT -> new AmqpValue<>(InboundMessages.hasText(message) ? new String(body, UTF_8) : null);
+            case BYTES -> new Data(body);
+            case OBJECT -> new Data(body.length == 0 ? serializedNull() : body);
+            case MAP -> new AmqpValue<>(body.length == 0 ? Map.of() : entries(body));
+            case STREAM -> new AmqpSequence<>(body.length == 0 ? List.of() : items(body));
+        };
+    }
+
+    private static byte[] serializedNull() {
+        return HexFormat.of().parseHex("aced000570");
+    }
+
+    private static Map<String, @Nullable Object> entries(byte[] body) {
+        Map<String, @Nullable Object> entries = TypedValues.readMap(new WireReader(body));
+        entries.replaceAll((name, value) -> value instanceof byte[] bytes ? new Binary(bytes) : value);
+        return entries;
+    }
+
+    private static List<@Nullable Object> items(byte[] body) {
+        List<@Nullable Object> items = TypedValues.readList(new WireReader(body));
+        items.replaceAll(value -> value instanceof byte[] bytes ? new Binary(bytes) : value);
+        return items;
+    }
+
+    private void write(Object value) {
+        ENCODER.writeObject(out, state, value);
+    }
+}

@@ -1,0 +1,171 @@
+package io.reprise.broker.ra.amqp;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.wire.CloseReason;
+import java.io.IOException;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.qpid.protonj2.types.Binary;
+import org.apache.qpid.protonj2.types.messaging.Accepted;
+import org.apache.qpid.protonj2.types.messaging.AmqpValue;
+import org.apache.qpid.protonj2.types.messaging.Header;
+import org.apache.qpid.protonj2.types.messaging.Modified;
+import org.apache.qpid.protonj2.types.messaging.Rejected;
+import org.apache.qpid.protonj2.types.messaging.Released;
+import org.apache.qpid.protonj2.types.transactions.Coordinator;
+import org.apache.qpid.protonj2.types.transactions.TxnCapability;
+import org.apache.qpid.protonj2.types.transport.AmqpError;
+import org.apache.qpid.protonj2.types.transport.Attach;
+import org.apache.qpid.protonj2.types.transport.Close;
+import org.apache.qpid.protonj2.types.transport.DeliveryState;
+import org.apache.qpid.protonj2.types.transport.Detach;
+import org.apache.qpid.protonj2.types.transport.Flow;
+import org.apache.qpid.protonj2.types.transport.Open;
+import org.apache.qpid.protonj2.types.transport.Transfer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Outcomes, flow control and refusals, frame by frame. */
+final class LinkProtocolTest extends AmqpFixture {
+    private static final byte[] DURABLE = RawPeer.encode(new Header().setDurable(true), new AmqpValue<>("a"));
+
+    static Stream<Arguments> returningOutcomes() {
+        return Stream.of(
+                Arguments.of(Released.getInstance(), 1),
+                Arguments.of(new Modified(), 1),
+                Arguments.of(new Modified(true, false), 2),
+                Arguments.of(new Modified(true, true), 1));
+    }
+
+    @ParameterizedTest
+    @MethodSource("returningOutcomes")
+    void onlyAFailureCounts(DeliveryState outcome, int nextCount) throws Exception {
+        put("a");
+        RawPeer peer = peer().consumer("orders", 1);
+
+        peer.answerNext(outcome);
+        peer.send(new Close()).expect(Close.class);
+
+        assertThat(context().createConsumer(orders).receive(WAIT_MILLIS).getIntProperty("JMSXDeliveryCount"))
+                .isEqualTo(nextCount);
+    }
+
+    @Test
+    void rejectedDeadLetters() throws IOException {
+        put("a");
+
+        peer().consumer("orders", 1).answerNext(new Rejected());
+
+        awaitDepth(DEAD, 1);
+    }
+
+    @Test
+    void undeliverableHereIsWithheldFromTheLink() throws IOException {
+        put("first", "second");
+        RawPeer peer = peer().consumer("orders", 1);
+
+        peer.answerNext(new Modified(false, true));
+        peer.send(RawPeer.credit(2)).expect(Transfer.class);
+
+        assertThat(new String(peer.payload(), UTF_8)).endsWith("second");
+    }
+
+    @Test
+    void aLostConnectionMarksItsMessagesAsPossiblySeen() throws Exception {
+        put("a");
+        try (RawPeer peer = peer().consumer("orders", 1)) {
+            peer.expect(Transfer.class);
+        }
+
+        assertThat(context().createConsumer(orders).receive(WAIT_MILLIS).getJMSRedelivered())
+                .isTrue();
+        awaitClosed(CloseReason.CONNECTION_LOST);
+    }
+
+    @Test
+    void aDrainSendsWhatThereIsAndUsesUpTheCredit() throws IOException {
+        put("a");
+        RawPeer peer = peer().send(RawPeer.consumerAttach("orders"))
+                .send(RawPeer.credit(5000).setDrain(true));
+
+        peer.expect(Transfer.class);
+        Flow drained = peer.expect(Flow.class);
+
+        assertThat(drained.getLinkCredit()).isZero();
+        assertThat(drained.getDeliveryCount()).isEqualTo(5000);
+    }
+
+    @Test
+    void aMessageContinuesWhenTheSessionWindowReopens() throws IOException {
+        put("x".repeat(3000));
+        RawPeer peer = socket().open(new Open().setMaxFrameSize(512)).begin(1).send(RawPeer.consumerAttach("orders"));
+        StringBuilder received = new StringBuilder();
+
+        boolean more = true;
+        for (int frames = 0; more; frames++) {
+            more = peer.send(RawPeer.credit(1).setNextIncomingId(frames).setIncomingWindow(1))
+                    .expect(Transfer.class)
+                    .getMore();
+            received.append(new String(peer.payload(), UTF_8));
+        }
+
+        assertThat(received).endsWith("x".repeat(3000));
+    }
+
+    @Test
+    void anAbortedTransferLeavesNothing() throws IOException {
+        RawPeer peer = peer().producer("orders");
+        Transfer aborted = peer.nextTransfer().setMore(true);
+
+        peer.send(aborted, DURABLE).send(aborted.setAborted(true));
+
+        assertThat(peer.publish(DURABLE)).isInstanceOf(Accepted.class);
+        awaitDepth("orders", 1);
+    }
+
+    @Test
+    void creditIsWithheldUntilMessagesAreStored() throws IOException {
+        set("maxUnconfirmed", 1);
+        RawPeer peer = peer().producer("orders");
+        broker.store("default").goAway();
+        try {
+            peer.send(peer.nextTransfer(), DURABLE).send(peer.nextTransfer(), DURABLE);
+
+            assertThat(peer.closeError()).startsWith("amqp:link:transfer-limit-exceeded");
+        } finally {
+            broker.store("default").comeBack();
+        }
+    }
+
+    @Test
+    void deletingTheQueueDetachesItsConsumer() throws IOException {
+        RawPeer peer = peer().consumer("orders", 0);
+        peer.expect(Attach.class);
+
+        broker.administration().deleteEndpoint(EndpointKind.QUEUE, "orders");
+
+        assertThat(peer.expect(Detach.class).getError().getCondition()).isEqualTo(AmqpError.RESOURCE_DELETED);
+    }
+
+    @Test
+    void refusesXaAndLinkResumptionByName() throws IOException {
+        Attach xa =
+                RawPeer.producerAttach("").setTarget(new Coordinator().setCapabilities(TxnCapability.DISTRIBUTED_TXN));
+        Attach resumed =
+                RawPeer.consumerAttach("orders").setUnsettled(Map.of(new Binary(new byte[1]), Accepted.getInstance()));
+
+        assertThat(peer().send(xa).expect(Detach.class).getError().getDescription())
+                .contains("XA");
+        assertThat(peer().send(resumed).closeError()).contains("amqp:not-implemented", "Link resumption");
+    }
+
+    @Test
+    void sendsHeartbeats() throws IOException {
+        assertThat(socket().open(new Open().setIdleTimeout(100)).header()).isEqualTo("0000000802000000");
+    }
+}

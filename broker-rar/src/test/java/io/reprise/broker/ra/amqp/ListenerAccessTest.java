@@ -1,0 +1,133 @@
+package io.reprise.broker.ra.amqp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.reprise.broker.model.access.AclProfileAttributes;
+import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.access.DefaultAction;
+import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.management.Alarms;
+import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.object.ObjectName;
+import io.reprise.broker.model.settings.Attribute;
+import io.reprise.broker.model.settings.AttributeValues;
+import io.reprise.broker.model.vpn.VpnName;
+import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.model.wire.Protocol;
+import jakarta.jms.Connection;
+import jakarta.jms.InvalidDestinationRuntimeException;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.JMSSecurityRuntimeException;
+import jakarta.jms.Topic;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import org.apache.qpid.protonj2.types.security.SaslCode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Who may connect and stay connected. */
+final class ListenerAccessTest extends AmqpFixture {
+    private void disallow(Attribute<DefaultAction> action) {
+        AttributeValues rules = AclProfileAttributes.ALL
+                .defaults()
+                .with(AclProfileAttributes.CONNECT, DefaultAction.ALLOW)
+                .with(action, DefaultAction.DISALLOW);
+        broker.administration().objects().change(ObjectName.of(ObjectKind.ACL_PROFILE, "default"), rules, -1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"alice,wrong", "'',secret", "vpn:default:,secret", "vpn:missing:alice,secret"})
+    void refusesBadCredentials(String user, String password) throws IOException {
+        assertThat(socket().login(user, password)).isEqualTo(SaslCode.AUTH);
+        awaitClosed(CloseReason.LOGIN_REFUSED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "?amqp.saslLayer=false"})
+    void refusesAnonymousClientsByDefault(String options) {
+        assertThatThrownBy(() -> connectAnonymously(options)).isInstanceOf(JMSException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "?amqp.saslLayer=false"})
+    void anonymousClientsGetTheConfiguredUsername(String options) throws JMSException {
+        set("anonymousUsername", "guest");
+
+        assertThat(connectAnonymously(options)).isEqualTo(new ClientIdentity("guest", "127.0.0.1", false));
+    }
+
+    private ClientIdentity connectAnonymously(String options) throws JMSException {
+        try (Connection connection = factory(options).createConnection(null, null)) {
+            connection.start();
+            return registry.connections().findFirst().orElseThrow().identity();
+        }
+    }
+
+    @Test
+    void theUserNameSelectsAVpn() {
+        broker.broker().createVpn(VpnName.of("shop"), VpnSettings.DEFAULTS);
+
+        try (JMSContext context = factory("").createContext("vpn:shop:bob", "secret")) {
+            assertThatThrownBy(() -> context.createConsumer(orders))
+                    .isInstanceOf(InvalidDestinationRuntimeException.class);
+            assertThat(registry.connections()
+                            .map(each -> each.vpnName() + " " + each.identity().username()))
+                    .containsExactly("shop bob");
+        }
+    }
+
+    @Test
+    void accessRulesApplyToAnOpenConnection() throws IOException {
+        JMSContext context = context();
+        Topic topic = context.createTopic("prices");
+        RawPeer idle = peer();
+
+        disallow(AclProfileAttributes.PUBLISH);
+        assertThatThrownBy(() -> context.createProducer().send(topic, "1"))
+                .isInstanceOf(JMSSecurityRuntimeException.class);
+        disallow(AclProfileAttributes.SUBSCRIBE);
+        assertThatThrownBy(() -> context.createConsumer(topic)).isInstanceOf(JMSSecurityRuntimeException.class);
+        context.close();
+        disallow(AclProfileAttributes.CONNECT);
+        assertThat(idle.closeError()).startsWith("amqp:unauthorized-access");
+    }
+
+    @Test
+    void aSuspendedServerIsUnavailableEvenToAWrongPassword() throws IOException {
+        suspended.set(true);
+        assertThat(socket().login("alice", "wrong")).isEqualTo(SaslCode.SYS_TEMP);
+
+        suspended.set(false);
+        assertThat(socket().login("alice", "secret")).isEqualTo(SaslCode.OK);
+    }
+
+    @Test
+    void stoppingTellsTheClient() throws IOException {
+        RawPeer peer = peer().producer("orders");
+
+        server().close();
+
+        assertThat(peer.closeError()).isEqualTo("amqp:connection:forced The broker is stopping");
+        assertThat(registry.listeners()).isEmpty();
+    }
+
+    @Test
+    void aBusyPortIsAlarmedAndRetried() throws IOException {
+        Alarms alarms = broker.broker().shared(Alarms.class, Alarms::new);
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            set("amqp.port", taken.getLocalPort());
+            assertThat(server().listener(Protocol.AMQP)).isEmpty();
+            assertThat(alarms.holds(AlarmCode.LISTENER_DOWN, "default", "amqp")).isTrue();
+        }
+
+        until(() -> server().listener(Protocol.AMQP).isPresent());
+
+        assertThat(alarms.holds(AlarmCode.LISTENER_DOWN, "default", "amqp")).isFalse();
+    }
+}

@@ -1,0 +1,125 @@
+package io.reprise.broker.ra.amqp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.reprise.broker.model.endpoint.EndpointKind;
+import jakarta.jms.InvalidClientIDRuntimeException;
+import jakarta.jms.InvalidDestinationRuntimeException;
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.TemporaryTopic;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.qpid.jms.JmsTopic;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Subscriptions through stock Qpid JMS. */
+final class RemoteTopicTest extends AmqpFixture {
+    private final JmsTopic prices = new JmsTopic("prices/eu");
+
+    private JMSContext shop() {
+        return context("?jms.clientID=shop", JMSContext.AUTO_ACKNOWLEDGE);
+    }
+
+    private int subscriptions() {
+        return broker.administration().endpointCount(EndpointKind.TOPIC_ENDPOINT);
+    }
+
+    @Test
+    void aWildcardSubscriptionEndsWithItsConsumer() throws JMSException {
+        JMSContext context = context();
+        try (JMSConsumer consumer = context.createConsumer(new JmsTopic("prices/>"))) {
+            context.createProducer().send(prices, "1");
+            assertThat(consumer.receive(WAIT_MILLIS).getJMSDestination()).isEqualTo(prices);
+        }
+        assertThat(subscriptions()).isZero();
+    }
+
+    @Test
+    void aDurableSubscriptionCollectsUntilItIsUnsubscribed() {
+        try (JMSContext first = shop()) {
+            first.createDurableConsumer(prices, "audit", "JMSPriority = 4", true);
+            first.createProducer().send(prices, "local");
+        }
+        context().createProducer().send(prices, "while offline");
+        assertThat(broker.administration().endpoint(EndpointKind.TOPIC_ENDPOINT, "shop.audit"))
+                .isPresent();
+
+        JMSContext second = shop();
+        try (JMSConsumer consumer = second.createDurableConsumer(prices, "audit", "JMSPriority = 4", true)) {
+            assertThat(text(consumer)).isEqualTo("while offline");
+        }
+        second.unsubscribe("audit");
+
+        assertThat(subscriptions()).isZero();
+        assertThatThrownBy(() -> second.unsubscribe("audit")).isInstanceOf(InvalidDestinationRuntimeException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void consumersOfASharedSubscriptionCompete(boolean durable) {
+        List<JMSConsumer> consumers = Stream.generate(
+                        () -> context("?jms.prefetchPolicy.all=0", JMSContext.AUTO_ACKNOWLEDGE))
+                .limit(2)
+                .map(context -> durable
+                        ? context.createSharedDurableConsumer(prices, "work")
+                        : context.createSharedConsumer(prices, "work"))
+                .toList();
+
+        context().createProducer().send(prices, "a").send(prices, "b");
+
+        assertThat(consumers.stream().map(AmqpFixture::text)).containsExactlyInAnyOrder("a", "b");
+        consumers.forEach(JMSConsumer::close);
+        assertThat(subscriptions()).isEqualTo(durable ? 1 : 0);
+    }
+
+    @Test
+    void aSubscriptionInUseCannotBeUnsubscribed() {
+        JMSConsumer consumer = context().createSharedDurableConsumer(prices, "work");
+        JMSContext other = context();
+
+        assertThatThrownBy(() -> other.unsubscribe("work")).hasMessageContaining("not-allowed");
+
+        consumer.close();
+        other.unsubscribe("work");
+        assertThat(subscriptions()).isZero();
+    }
+
+    @Test
+    void aClientIdIsUniqueAcrossLocalAndRemoteConnections() {
+        local().setClientID("shop");
+
+        assertThatThrownBy(() -> shop().start()).isInstanceOf(InvalidClientIDRuntimeException.class);
+    }
+
+    @Test
+    void aTemporaryTopicCarriesReplies() {
+        JMSContext context = context();
+        TemporaryTopic topic = context.createTemporaryTopic();
+        JMSConsumer consumer = context.createConsumer(topic);
+
+        context().createProducer().send(topic, "reply");
+
+        assertThat(text(consumer)).isEqualTo("reply");
+    }
+
+    @Test
+    void aLiveSubscriberGetsTheSnapshotAndThenDirectMessages() {
+        JMSContext context = context();
+        context.createProducer().setProperty("JMS_Reprise_Retained", true).send(prices, "last");
+
+        JMSConsumer consumer = context.createConsumer(new JmsTopic("prices/>?snapshot=true"));
+        assertThat(text(consumer)).isEqualTo("last");
+        assertThat(consumer.receiveNoWait()).isNull();
+        context.createProducer()
+                .setProperty("JMS_Reprise_DeliveryMode", "DIRECT")
+                .send(prices, "next");
+
+        assertThat(text(consumer)).isEqualTo("next");
+        assertThat(subscriptions()).isZero();
+    }
+}

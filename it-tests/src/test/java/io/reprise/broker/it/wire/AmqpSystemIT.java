@@ -1,0 +1,212 @@
+package io.reprise.broker.it.wire;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.it.process.JavaProcess;
+import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.suite.SharedBroker;
+import io.reprise.broker.it.suite.SuiteUsers;
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.qpid.jms.JmsConnectionFactory;
+import org.apache.qpid.jms.JmsQueue;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.as.controller.client.helpers.Operations;
+import org.jboss.dmr.ModelNode;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** rhea, killed client processes, Elytron's TLS and a suspended server. Needs Node.js and npm. */
+@RunAsClient
+@Tag("system")
+class AmqpSystemIT extends AmqpSuite {
+    private static final String STORE_PASSWORD = "changeit";
+
+    @TempDir
+    static Path folder;
+
+    @BeforeAll
+    static void installRhea() throws Exception {
+        for (String file : List.of("package.json", "package-lock.json", "client.js")) {
+            Files.copy(Path.of("src", "test", "node", file), folder.resolve(file));
+        }
+        outputOf(start("npm", "ci", "--prefer-offline", "--ignore-scripts", "--no-audit", "--no-fund"));
+    }
+
+    @Test
+    void rheaSendsReceivesSelectsAndReplays() throws Exception {
+        createQueue("rhea.orders");
+        SharedBroker.client().createReplayLog("amqp", Map.of("maxSpoolUsage", 10));
+
+        assertThat(outputOf(rhea("features", "rhea.orders"))).contains("passed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"qpid", "rhea"})
+    void ofFivePrefetchedMessagesOnlyThePoisonOneIsDeadLettered(String client) throws Exception {
+        RepriseClient broker = SharedBroker.client();
+        String queue = "killed." + client;
+        JmsQueue work = createQueue(queue);
+        JmsQueue dead = createQueue(queue + ".dead");
+        broker.changeQueue(queue, Map.of("maxRedelivery", 4, "deadMsgQueue", dead.getQueueName()));
+        List.of("poison", "b", "c", "d", "e").forEach(text -> broker.sendToQueue(queue, text));
+
+        for (int crash = 1; crash <= 5; crash++) {
+            long prefetched = crash == 1 ? 5 : 1;
+            AutoCloseable process = holdPoison(client, queue);
+            try (process) {
+                await().until(() -> broker.statistic(queue, "inFlightMsgCount") >= prefetched);
+            }
+            await().until(() ->
+                    broker.statistic(queue, "bindCount") + broker.statistic(queue, "inFlightMsgCount") == 0);
+        }
+
+        try (JMSContext context = factory("amqp", "").createContext()) {
+            assertThat(text(context.createConsumer(dead))).isEqualTo("poison");
+            JMSConsumer survivors = context.createConsumer(work);
+            assertThat(Stream.generate(() -> text(survivors)).limit(4)).containsExactly("b", "c", "d", "e");
+        }
+    }
+
+    /** Starts a consumer process that has received the poison message. Closing the result kills it. */
+    private static AutoCloseable holdPoison(String client, String queue) throws IOException {
+        if (client.equals("rhea")) {
+            Process node = rhea("hold", queue);
+            assertThat(node.inputReader(UTF_8).readLine()).isEqualTo("poison");
+            return () -> node.destroyForcibly().waitFor();
+        }
+        JavaProcess java = JavaProcess.start(
+                List.of(),
+                HoldingConsumer.class,
+                List.of(Listeners.uri("amqp").toString(), USER, SuiteUsers.password(USER), queue));
+        assertThat(java.awaitLine(HoldingConsumer.RECEIVED)).isEqualTo("poison");
+        return java;
+    }
+
+    @Test
+    void aSuspendedServerIsUnavailableUntilItResumes() throws Exception {
+        JmsConnectionFactory factory = factory("amqp", "");
+        try (JMSContext context = factory.createContext()) {
+            CompletableFuture<String> failure = failureOf(context);
+            SharedBroker.management().call(Operations.createOperation("suspend"));
+
+            assertThat(failure.get()).contains("suspended", "amqp:connection:forced");
+            assertThatThrownBy(factory::createConnection).hasMessageContaining("temporary");
+        } finally {
+            SharedBroker.management().call(Operations.createOperation("resume"));
+        }
+        factory.createConnection().close();
+    }
+
+    @Test
+    void theTlsListenerOpensOnceItsElytronContextExists() throws Exception {
+        Map<String, String> properties = new HashMap<>(Listeners.onFreePort("amqps"));
+        properties.put("reprise.wire.sslContext", "amqp");
+        properties.forEach((name, value) -> add(Map.of("value", value), "system-property", name));
+        try (JMSContext before = factory("amqp", "").createContext()) {
+            CompletableFuture<String> failure = failureOf(before);
+            SharedBroker.redeploy();
+            assertThat(failure.get()).contains("amqp:connection:forced");
+        } finally {
+            properties
+                    .keySet()
+                    .forEach(name -> SharedBroker.management()
+                            .call(Operations.createRemoveOperation(Operations.createAddress("system-property", name))));
+        }
+        await().until(() ->
+                SharedBroker.client().alarms("listener-down").toString().contains("server-ssl-context 'amqp'"));
+
+        String trust = "?transport.trustStoreLocation=" + createSslContext() + "&transport.trustStorePassword="
+                + STORE_PASSWORD;
+
+        try (JMSContext context = factory("amqps", trust).createContext()) {
+            JmsQueue queue = createQueue("amqp.tls");
+            context.createProducer().send(queue, "x".repeat(200_000));
+            assertThat(text(context.createConsumer(queue))).hasSize(200_000);
+        }
+        JmsConnectionFactory plainText =
+                new JmsConnectionFactory("amqp://" + Listeners.uri("amqps").getAuthority());
+        assertThatThrownBy(plainText::createConnection).isInstanceOf(JMSException.class);
+        await().until(() -> Files.readString(SharedBroker.log()).contains("This port requires TLS"));
+    }
+
+    /** Returns the key store, which lives as long as the server does. */
+    private static Path createSslContext() throws Exception {
+        Path store = SharedBroker.log().resolveSibling("amqp.p12");
+        Files.deleteIfExists(store);
+        outputOf(start(
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                "-genkeypair",
+                "-keyalg",
+                "EC",
+                "-dname",
+                "CN=test",
+                "-ext",
+                "san=ip:127.0.0.1",
+                "-keystore",
+                store.toString(),
+                "-storepass",
+                STORE_PASSWORD));
+        String password = "credential-reference.clear-text";
+        add(
+                Map.of("path", store.toString(), "type", "PKCS12", password, STORE_PASSWORD),
+                "subsystem",
+                "elytron",
+                "key-store",
+                "amqp");
+        add(Map.of("key-store", "amqp", password, STORE_PASSWORD), "subsystem", "elytron", "key-manager", "amqp");
+        add(Map.of("key-manager", "amqp"), "subsystem", "elytron", "server-ssl-context", "amqp");
+        return store;
+    }
+
+    private static void add(Map<String, String> attributes, String... address) {
+        ModelNode operation = Operations.createAddOperation(Operations.createAddress(address));
+        attributes.forEach((path, value) -> operation.get(path.split("\\.", -1)).set(value));
+        SharedBroker.management().call(operation);
+    }
+
+    private static Process rhea(String scenario, String queue) throws IOException {
+        return start(
+                "node",
+                "--no-warnings",
+                "client.js",
+                scenario,
+                Integer.toString(Listeners.uri("amqp").getPort()),
+                USER,
+                SuiteUsers.password(USER),
+                queue);
+    }
+
+    private static Process start(String... command) throws IOException {
+        return new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+    }
+
+    private static String outputOf(Process process) throws Exception {
+        if (!process.waitFor(2, TimeUnit.MINUTES)) {
+            process.toHandle().destroyForcibly();
+        }
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return output;
+    }
+}
