@@ -1,6 +1,10 @@
 package io.reprise.broker.it.run;
 
+import io.reprise.broker.it.process.FreePort;
+import io.reprise.broker.model.wire.Protocol;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Properties;
 
 /**
@@ -13,9 +17,27 @@ import java.util.Properties;
  * @param heapMb {@code run.heap}: the server's heap in MB; default 512
  * @param exit {@code run.exit}: end after the demonstration; default false
  * @param jvmArgs {@code run.jvm.args}: further options for the server's JVM, separated by spaces; default none
+ * @param listenerPorts {@code run.amqp.port} and {@code run.mqtt.port}: the preferred ports; default 5672 and 1883
  */
 record RunOptions(
-        Path data, int httpPort, int managementPort, int databasePort, int heapMb, boolean exit, String jvmArgs) {
+        Path data,
+        int httpPort,
+        int managementPort,
+        int databasePort,
+        int heapMb,
+        boolean exit,
+        String jvmArgs,
+        Map<Protocol, Integer> listenerPorts) {
+
+    /** The system properties that open each listener, on a free port if its preferred one is taken. */
+    Map<String, String> listenerProperties() {
+        Map<String, String> properties = new HashMap<>();
+        listenerPorts.forEach((protocol, port) -> {
+            properties.put("reprise.wire." + protocol.slug() + ".enabled", "true");
+            properties.put("reprise.wire." + protocol.slug() + ".port", FreePort.isFree(port) ? port.toString() : "0");
+        });
+        return properties;
+    }
 
     /** All options for the server's JVM. */
     String[] serverOptions() {
@@ -39,7 +61,12 @@ record RunOptions(
                 number(properties, "run.db.port", 0, 0, 65_535),
                 number(properties, "run.heap", 512, 128, 65_536),
                 flag(properties, "run.exit"),
-                properties.getProperty("run.jvm.args", ""));
+                properties.getProperty("run.jvm.args", ""),
+                Map.of(
+                        Protocol.AMQP,
+                        number(properties, "run.amqp.port", 5672, 0, 65_535),
+                        Protocol.MQTT,
+                        number(properties, "run.mqtt.port", 1883, 0, 65_535)));
     }
 
     private static int number(Properties properties, String name, int otherwise, int least, int most) {

@@ -12,9 +12,13 @@ import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SubjectClient;
+import io.reprise.broker.model.wire.Protocol;
 import java.io.PrintStream;
+import java.net.URI;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +32,7 @@ final class Stack {
             "admin", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client");
 
     private final PrintStream out;
+    private final Map<Protocol, URI> listeners = new EnumMap<>(Protocol.class);
     private volatile @Nullable EmbeddedMariaDb database;
     private volatile @Nullable WildFlyServer server;
     private boolean closed;
@@ -68,6 +73,10 @@ final class Stack {
                 + "/rest/subscribe?subject=/Stocks/%3E'");
         out.println("  publish     curl -u " + ADMIN.name() + ":" + ADMIN.password() + " -d 130 '" + root
                 + "/rest/produce?subject=/Stocks/NYSE/IBM'");
+        listeners.forEach((protocol, uri) -> out.println("  " + protocol + "        " + uri));
+        URI mqtt = Objects.requireNonNull(listeners.get(Protocol.MQTT));
+        out.println("  prices      mosquitto_sub -h " + mqtt.getHost() + " -p " + mqtt.getPort() + " -u " + ADMIN.name()
+                + " -P " + ADMIN.password() + " -v -t '/Stocks/#'");
         out.println("  rerun demo  curl -X POST " + running.httpUri() + "/demo/run");
         out.println("  server log  " + running.log());
         out.println("  database    " + runningDatabase.jdbcUrl() + ", user " + runningDatabase.user() + ", password "
@@ -120,6 +129,7 @@ final class Stack {
                         .withData(options.data().resolve("server-data"), "run")
                         .withPorts(options.httpPort(), options.managementPort())
                         .withJavaOptions(options.serverOptions())
+                        .withProperties(options.listenerProperties())
                         .withDatabase(startedDatabase)
                         .withUser(ADMIN));
         server = created;
@@ -140,6 +150,10 @@ final class Stack {
         RepriseClient client = new RepriseClient(running.httpUri(), ADMIN.name(), ADMIN.password());
         client.awaitReady(READY_LIMIT);
         out.println("Broker: ready");
+        for (Protocol protocol : Protocol.values()) {
+            listeners.put(protocol, client.awaitListener(protocol.slug(), READY_LIMIT));
+            out.println("Broker: listening on " + listeners.get(protocol));
+        }
         out.println("Demonstration: deploying " + DemonstrationArchive.NAME + " …");
         running.management().deploy(DemonstrationArchive.create());
         subscribe(client, AllEarthquakes.QUEUE, "quakes/>");

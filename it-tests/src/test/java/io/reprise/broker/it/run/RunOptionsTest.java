@@ -3,11 +3,17 @@ package io.reprise.broker.it.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.model.wire.Protocol;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 
 class RunOptionsTest {
+    private static final Map<Protocol, Integer> STANDARD_PORTS = Map.of(Protocol.AMQP, 5672, Protocol.MQTT, 1883);
 
     private final Properties given = new Properties();
 
@@ -18,7 +24,8 @@ class RunOptionsTest {
         RunOptions options = RunOptions.of(given);
 
         assertThat(options)
-                .isEqualTo(new RunOptions(Path.of("/home/ada/.local/share/reprise"), 8080, 0, 0, 512, false, ""));
+                .isEqualTo(new RunOptions(
+                        Path.of("/home/ada/.local/share/reprise"), 8080, 0, 0, 512, false, "", STANDARD_PORTS));
     }
 
     @Test
@@ -32,7 +39,8 @@ class RunOptionsTest {
         given.setProperty("run.jvm.args", "-Da=1  -Db=2");
 
         assertThat(RunOptions.of(given))
-                .isEqualTo(new RunOptions(Path.of("/srv/reprise"), 0, 9990, 3307, 1024, true, "-Da=1  -Db=2"));
+                .isEqualTo(new RunOptions(
+                        Path.of("/srv/reprise"), 0, 9990, 3307, 1024, true, "-Da=1  -Db=2", STANDARD_PORTS));
         assertThat(RunOptions.of(given).serverOptions()).containsExactly("-Xmx1024m", "-Da=1", "-Db=2");
     }
 
@@ -57,5 +65,18 @@ class RunOptionsTest {
         given.setProperty("run.exit", "perhaps");
 
         assertThatThrownBy(() -> RunOptions.of(given)).hasMessage("-Drun.exit=perhaps: it must be true or false");
+    }
+
+    @Test
+    void aListenerWhosePortIsTakenGetsAFreeOne() throws IOException {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Properties properties = new Properties();
+            properties.setProperty("run.amqp.port", Integer.toString(taken.getLocalPort()));
+            properties.setProperty("run.mqtt.port", "0");
+
+            assertThat(RunOptions.of(properties).listenerProperties())
+                    .containsEntry("reprise.wire.amqp.enabled", "true")
+                    .containsEntry("reprise.wire.amqp.port", "0");
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.reprise.broker.it.run;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.process.FileTree;
@@ -39,9 +40,16 @@ class RunRepriseIT {
         assertThat(first.said()).noneMatch(line -> line.contains("earlier runs"));
 
         JavaProcess second = start(DATA.resolve("twice"));
+        String mosquittoSub = second.awaitLine("  prices      ");
         second.awaitLine("Press Ctrl-C to stop.");
+        Process prices = new ProcessBuilder("sh", "-c", mosquittoSub + " -C 5 -W 60")
+                .redirectErrorStream(true)
+                .start();
+        List<String> shown = prices.inputReader(UTF_8).lines().toList();
         interrupt(second);
         assertDemonstration(second.said());
+        assertThat(shown).hasSize(5).contains("/Stocks/NYSE/IBM Mar 1 2010: 125.55");
+        assertThat(second.said()).anyMatch(line -> line.matches("  AMQP +amqp://127.0.0.1:[1-9]\\d*"));
         assertThat(second.said())
                 .contains("messages from earlier runs replayed to the late joiner: 1708")
                 .anyMatch(line -> line.startsWith("Reprise is running. User admin, password "));
@@ -147,7 +155,9 @@ class RunRepriseIT {
                 "-Dreprise.ear=" + System.getProperty("reprise.ear"),
                 "-Drun.jvm.args=" + System.getProperty("test.jit.args", ""),
                 "-Drun.data=" + data,
-                "-Drun.http.port=" + FreePort.any()));
+                "-Drun.http.port=" + FreePort.any(),
+                "-Drun.amqp.port=0",
+                "-Drun.mqtt.port=0"));
         all.addAll(List.of(options));
         return JavaProcess.start(all, RunReprise.class, List.of());
     }
