@@ -40,10 +40,13 @@ public final class BrokerBenchmark {
         if (options.wants(StreamBenchmark.ROW)) {
             StreamBenchmark.run(options, FOLDER, report);
         }
+        AmqpBenchmark.run(options, FOLDER, report);
         if (LiveBenchmark.isWanted(options)) {
             LiveBenchmark.run(options);
         }
-        if (options.rows().isEmpty() || !options.rows().stream().allMatch(row -> row.startsWith("live"))) {
+        if (options.rows().isEmpty()
+                || !options.rows().stream()
+                        .allMatch(row -> row.startsWith("live") || row.startsWith("amqp") || row.startsWith("idle"))) {
             try (BenchServer server = BenchServer.start(FOLDER, options)) {
                 new BrokerBenchmark(options, server, report).run();
             }
