@@ -303,14 +303,14 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void aDirectMessageThatOnlyTheReplayLogAttractsIsLoggedThoughUnmatchedOnesAreRefused() {
+    void aDirectMessageThatOnlyTheReplayLogAttractsIsNotLogged() {
         ReplayLogs.enable(vpn.administration);
         change(VpnAttributes.REJECT_UNMATCHED, true);
 
         vpn.liveStore().promote(direct("direct"), ClientTally.NOBODY);
         vpn.awaitCommitter();
 
-        assertThat(vpn.administration.replayLog().status().messages()).isEqualTo(1);
+        assertThat(vpn.administration.replayLog().status().messages()).isZero();
     }
 
     @Test

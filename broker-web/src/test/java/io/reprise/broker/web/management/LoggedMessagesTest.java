@@ -251,7 +251,7 @@ class LoggedMessagesTest {
                         engine.withIds(
                                 "{\"msgVpnName\":\"default\",\"replayLogName\":\"all\",\"ingressEnabled\":true,"
                                         + "\"egressEnabled\":false,\"maxSpoolUsage\":5,\"topicFilterEnabled\":true,"
-                                        + "\"createdTime\":1000,\"spoolUsageBytes\":2500,\"spooledMsgCount\":24,\"oldestMsgId\":10,"
+                                        + "\"createdTime\":1000,\"spoolUsageBytes\":2500,\"msgSpoolUsage\":2500,\"spooledMsgCount\":24,\"oldestMsgId\":10,"
                                         + "\"oldestReplicationGroupMsgId\":\"RMID(10)\",\"oldestSpooledTime\":1000,\"newestMsgId\":250,"
                                         + "\"newestReplicationGroupMsgId\":\"RMID(250)\","
                                         + "\"newestSpooledTime\":1024,\"loggedMsgs\":25,\"trimmedMsgs\":1,"

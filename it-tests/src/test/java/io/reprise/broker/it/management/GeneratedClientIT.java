@@ -86,7 +86,7 @@ class GeneratedClientIT extends ManagementSuite {
         assertThat(started.getLoggedMsgCount()).isEqualTo(MESSAGES);
         await("all messages on the queue once more").until(() -> queue().getReplayedTxMsgCount() == MESSAGES);
         assertThat(queue().getReplayState()).isEqualTo("pending-complete");
-        assertThat(monitor.monitorMsgVpnQueueMsgs(VPN, QUEUE, 2L, null, null, null)
+        assertThat(monitor.monitorMsgVpnQueueMsgs(VPN, QUEUE, null, 2L, null, null, null)
                         .getData())
                 .hasSize(2)
                 .allSatisfy(message -> assertThat(message.getTopic()).startsWith("orders/eu/"));

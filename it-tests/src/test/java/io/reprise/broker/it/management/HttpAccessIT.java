@@ -83,7 +83,8 @@ class HttpAccessIT extends ManagementSuite {
                 .isEqualTo("ACTIVE");
         Answer metrics = as("monitor").get("metrics");
         assertThat(metrics.header("Content-Type")).isEqualTo("text/plain;version=0.0.4;charset=utf-8");
-        assertThat(metrics.text()).contains("# TYPE reprise_").doesNotContain("counted");
+        assertThat(metrics.text())
+                .contains("reprise_endpoint_messages{endpoint=\"counted\",kind=\"queue\",vpn=\"default\"} 1.0");
     }
 
     @ParameterizedTest

@@ -79,14 +79,14 @@ class ServerRootIT {
     @Test
     void keepsNamesIntactOnAListenerThatAllowsUnescapedCharacters() {
         int port = addLenientListener();
-        String name = "Bär 5%/a?b#c";
+        String name = "Bär 5%/a#b";
         Api.createQueue(name);
 
         for (String queues : List.of("/" + Api.QUEUES, "/reprise/" + Api.QUEUES)) {
             assertThat(raw(port, "GET " + queues + "?where=maxBindCount>1,queueName==Bär*%25*"))
                     .contains(" 200 ", name);
-            assertThat(raw(port, "PUT " + queues + "/" + Api.encoded(name) + "/subscriptions/t;v=2%2F>"))
-                    .contains(" 200 ", name, "t;v=2/>");
+            assertThat(raw(port, "PUT " + queues + "/" + Api.encoded(name) + "/subscriptions/t;v=2%3F%2F>"))
+                    .contains(" 200 ", name, "t;v=2?/>");
             assertThat(raw(port, "PUT " + queues + "/B%E4r")).contains("invalid UTF-8");
         }
     }
