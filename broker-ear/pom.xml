@@ -86,16 +86,17 @@
           <initializeInOrder>true</initializeInOrder>
           <!-- The adapter's name in the server is broker-ear.ear#broker-rar.rar: no versions in these names (WILDFLY.md 21) -->
           <modules>
-            <rarModule>
-              <groupId>io.reprise.broker</groupId>
-              <artifactId>broker-rar</artifactId>
-              <bundleFileName>broker-rar.rar</bundleFileName>
-            </rarModule>
+            <!-- Modules stop in reverse order. The engine and its datasource must outlive the adapter. -->
             <ejbModule>
               <groupId>io.reprise.broker</groupId>
               <artifactId>broker-ejb</artifactId>
               <bundleFileName>broker-ejb.jar</bundleFileName>
             </ejbModule>
+            <rarModule>
+              <groupId>io.reprise.broker</groupId>
+              <artifactId>broker-rar</artifactId>
+              <bundleFileName>broker-rar.rar</bundleFileName>
+            </rarModule>
             <webModule>
               <groupId>io.reprise.broker</groupId>
               <artifactId>broker-web</artifactId>

@@ -11,6 +11,9 @@
     <param-value>true</param-value>
   </context-param>
 
+  <listener>
+    <listener-class>io.reprise.broker.web.broker.WebThreads</listener-class>
+  </listener>
   <!-- Users and passwords that beans and applications give are of this application's security domain. -->
   <listener>
     <listener-class>io.reprise.broker.web.security.SecurityDomainCredentials</listener-class>

@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.reprise.broker.model.vpn.ThreadPools;
 import jakarta.ejb.Singleton;
 import java.time.Instant;
 import java.util.Date;
@@ -188,6 +189,8 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule threadsAreGivenNeverMade = noClasses()
+            .that()
+            .doNotBelongToAnyOf(ThreadPools.class)
             .should()
             .callConstructorWhere(JavaCall.Predicates.target(
                     com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner(

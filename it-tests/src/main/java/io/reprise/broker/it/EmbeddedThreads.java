@@ -1,31 +1,28 @@
 package io.reprise.broker.it;
 
 import io.reprise.broker.engine.vpn.EngineThreads;
+import io.reprise.broker.model.vpn.ThreadPools;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The threads of a broker in a plain JVM, all of them daemons.
  *
- * @param duties for background duties, which may wait for the database
- * @param wakeUps for what only hands over: wake-ups, outcomes
+ * @param pools for the engine
+ * @param wakeUps for the callbacks of clients
  */
-record EmbeddedThreads(ScheduledExecutorService duties, ExecutorService wakeUps) implements AutoCloseable {
-    private static final int DUTY_THREADS = 4;
+record EmbeddedThreads(ThreadPools pools, ExecutorService wakeUps) implements AutoCloseable {
 
     static EmbeddedThreads start() {
-        ScheduledThreadPoolExecutor duties = new ScheduledThreadPoolExecutor(DUTY_THREADS, named("reprise-duty"));
-        duties.setRemoveOnCancelPolicy(true);
-        return new EmbeddedThreads(duties, Executors.newCachedThreadPool(named("reprise-wake-up")));
+        return new EmbeddedThreads(
+                new ThreadPools(named("reprise")), Executors.newCachedThreadPool(named("reprise-wake-up")));
     }
 
     EngineThreads forEngine() {
-        return new EngineThreads(named("reprise-committer"), duties, wakeUps);
+        return EngineThreads.start(pools);
     }
 
     Executor forClients() {
@@ -34,7 +31,7 @@ record EmbeddedThreads(ScheduledExecutorService duties, ExecutorService wakeUps)
 
     @Override
     public void close() {
-        duties.shutdownNow();
+        pools.close();
         wakeUps.shutdown();
     }
 

@@ -33,7 +33,7 @@ public abstract class Feature<T> {
         engine.add(type, this, reference);
     }
 
-    /** Stops the background work. Calls still succeed, because message-driven beans outlive the singletons [WILDFLY.md 16]. */
+    /** Stops the background work. Calls still succeed. */
     public void stop() {
         host().retire(type, this);
     }

@@ -9,7 +9,9 @@ import io.reprise.broker.engine.vpn.EngineThreads;
 import io.reprise.broker.model.definition.OnConflict;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.BrokerLocator;
+import io.reprise.broker.model.vpn.ThreadPools;
 import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
 import jakarta.ejb.ConcurrencyManagement;
 import jakarta.ejb.ConcurrencyManagementType;
@@ -18,16 +20,16 @@ import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
-import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Locale;
 import javax.sql.DataSource;
 
 /**
- * Starts the broker with the server and hands it out. It does not end it: beans go on committing for seconds after this one
- * is destroyed, so the adapter's {@code stop} does [LOG.md L29, WILDFLY.md 16].
+ * Starts the broker with the server and hands it out. Its module is the first of the EAR, so this bean and its datasource stop
+ * only after the adapter and all message-driven beans [LOG.md L29, WILDFLY.md 16].
  */
 @Singleton
 @Startup
@@ -42,17 +44,17 @@ public class Lifecycle implements BrokerLocator {
     @Resource
     private ManagedThreadFactory threadFactory;
 
-    @Resource
-    private ManagedScheduledExecutorService executor;
+    private ThreadPools pools;
 
     private Broker broker;
 
     @PostConstruct
     void start() {
         Configuration configuration = Configuration.read(System.getProperties());
+        pools = new ThreadPools(threadFactory);
         EngineBroker opening = EngineBroker.openSoon(
                 EngineBroker.over(dataSource, DatabaseOptions.from(configuration)),
-                new EngineThreads(threadFactory, executor, executor),
+                EngineThreads.start(pools),
                 EngineSettings.from(configuration, System.getProperty("jboss.node.name", "server")),
                 InstantSource.system());
         broker = opening;
@@ -63,6 +65,13 @@ public class Lifecycle implements BrokerLocator {
                     OnConflict.valueOf(
                             configuration.text(EngineKeys.DEFINITIONS_CONFLICT).toUpperCase(Locale.ROOT)));
         }
+    }
+
+    /** The adapter has drained and closed the broker by now, unless it failed to start. */
+    @PreDestroy
+    void stop() {
+        broker.close(Duration.ZERO);
+        pools.close();
     }
 
     @Override

@@ -22,9 +22,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -46,7 +43,7 @@ final class BootDefinitions implements Runnable {
     private final Consumer<HealthCheck> health;
     private final Set<String> applied = new HashSet<>();
     private @Nullable DefinitionsDocument document;
-    private final AtomicBoolean running = new AtomicBoolean();
+
     private volatile boolean pending = true;
     private boolean done;
     private String told = "";
@@ -78,27 +75,8 @@ final class BootDefinitions implements Runnable {
         return pending;
     }
 
-    /** Requests a run ahead of the schedule. Any thread. */
-    void runSoon(Executor executor) {
-        try {
-            executor.execute(this);
-        } catch (RejectedExecutionException e) {
-            LOG.log(System.Logger.Level.DEBUG, "An early run was rejected; the scheduled one follows", e);
-        }
-    }
-
     @Override
     public void run() {
-        if (running.compareAndSet(false, true)) {
-            try {
-                runOnce();
-            } finally {
-                running.set(false);
-            }
-        }
-    }
-
-    private void runOnce() {
         if (done) {
             return;
         }

@@ -321,8 +321,7 @@ public final class EngineBroker implements Broker {
     public void requireStarted(String vpnName) {
         BootDefinitions boot = definitionsFile;
         if (boot != null && database != null && boot.isPending()) {
-            // WildFly skips periodic tasks until it has booted, and the caller may be a bean that the boot waits for.
-            boot.runSoon(parts.threads().duties());
+
             throw new BrokerException(ErrorCode.VPN_STARTING, "The definitions file has not been applied yet");
         }
         VpnLife life = life(vpnName);

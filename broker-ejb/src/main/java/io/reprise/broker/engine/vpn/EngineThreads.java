@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.deliver.DispatchTimer;
+import io.reprise.broker.model.vpn.ThreadPools;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -14,12 +15,37 @@ import java.util.concurrent.TimeUnit;
  * @param duties runs the background duties, which may block for the database
  * @param wakeUps runs sessions' wake-ups, which only hand over
  * @param timer has delayed messages offered again
+ * @param ownership runs only the ownership checks, which must not wait behind other tasks
+ * @param alarms runs tasks that never block, so that alarms are raised while all other threads wait for the database
  */
 public record EngineThreads(
-        ThreadFactory committers, ScheduledExecutorService duties, Executor wakeUps, DispatchTimer timer) {
+        ThreadFactory committers,
+        ScheduledExecutorService duties,
+        Executor wakeUps,
+        DispatchTimer timer,
+        ScheduledExecutorService ownership,
+        ScheduledExecutorService alarms) {
+    /** Runs all periodic tasks on one pool. */
+    public EngineThreads(
+            ThreadFactory committers, ScheduledExecutorService duties, Executor wakeUps, DispatchTimer timer) {
+        this(committers, duties, wakeUps, timer, duties, duties);
+    }
+
     /** With the duties' threads for the timer. */
     public EngineThreads(ThreadFactory committers, ScheduledExecutorService duties, Executor wakeUps) {
         this(committers, duties, wakeUps, (delayMillis, task) -> after(duties, delayMillis, task));
+    }
+
+    /** Starts a separate pool for each purpose. */
+    public static EngineThreads start(ThreadPools pools) {
+        ScheduledExecutorService wakeUps = pools.start("dispatch", ThreadPools.WORKERS);
+        return new EngineThreads(
+                pools.factory(),
+                pools.start("background", ThreadPools.WORKERS),
+                wakeUps,
+                (delayMillis, task) -> after(wakeUps, delayMillis, task),
+                pools.start("ownership", 1),
+                pools.start("alarms", 1));
     }
 
     /** Nobody misses what waits when the server is stopping. */

@@ -160,7 +160,7 @@ final class EngineVpns {
         SteadyDuty duty = new SteadyDuty("alarm watch of VPN '" + life.vpn() + "'", watch);
         long millis = parts.settings().dutyInterval().toMillis();
         try {
-            return parts.threads().duties().scheduleWithFixedDelay(duty, millis, millis, TimeUnit.MILLISECONDS);
+            return parts.threads().alarms().scheduleWithFixedDelay(duty, millis, millis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             LOG.log(System.Logger.Level.WARNING, "alarm watch refused: the server is stopping", e);
             return null;

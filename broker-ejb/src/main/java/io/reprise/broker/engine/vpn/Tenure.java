@@ -38,6 +38,7 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -174,7 +175,7 @@ final class Tenure implements VpnEpoch {
         every(settings.dutyInterval(), "history", live::age);
         every(settings.dutyInterval(), "upload sweep", new UploadSweeper(core));
         every(settings.dutyInterval(), "access", access);
-        every(settings.dutyInterval(), "ownership watch", ownershipWatch);
+        every(threads.ownership(), settings.dutyInterval(), "ownership watch", ownershipWatch);
         features.epochStarted(this);
         committer.start();
     }
@@ -184,14 +185,13 @@ final class Tenure implements VpnEpoch {
     }
 
     private void every(Duration interval, String name, Duty duty) {
-        every(interval, name, steady(name, duty));
+        every(threads.duties(), interval, name, steady(name, duty));
     }
 
-    private Runnable every(Duration interval, String name, SteadyDuty duty) {
+    private Runnable every(ScheduledExecutorService executor, Duration interval, String name, SteadyDuty duty) {
         long millis = interval.toMillis();
         try {
-            ScheduledFuture<?> scheduled =
-                    threads.duties().scheduleWithFixedDelay(duty, millis, millis, TimeUnit.MILLISECONDS);
+            ScheduledFuture<?> scheduled = executor.scheduleWithFixedDelay(duty, millis, millis, TimeUnit.MILLISECONDS);
             duties.add(scheduled);
             if (over) {
                 scheduled.cancel(false);
@@ -268,7 +268,7 @@ final class Tenure implements VpnEpoch {
 
     @Override
     public Runnable schedule(String name, Duty task) {
-        return every(settings.dutyInterval(), name, steady(name, task));
+        return every(threads.duties(), settings.dutyInterval(), name, steady(name, task));
     }
 
     @Override

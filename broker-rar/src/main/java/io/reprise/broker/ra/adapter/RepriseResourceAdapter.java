@@ -33,7 +33,7 @@ import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resource adapter [JCA 2.1 §5.3]. It starts before the engine's beans and stops after them; between, it works with the plain
+ * The resource adapter [JCA 2.1 §5.3]. It starts after the engine's beans and stops before them, and works with the plain
  * object they handed out [WILDFLY.md 16]. The container's threads call it; each start makes everything anew, nothing is static, so a
  * reload works [WILDFLY.md 23].
  */

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to the engine. The adapter starts before the engine's beans and outlives them [WILDFLY.md 16]: it is looked up again and
+ * The way to the engine. It is looked up again and
  * again until it is there; then it is a plain object, and no bean is called any more. Thread-safe.
  */
 public final class EngineAccess {

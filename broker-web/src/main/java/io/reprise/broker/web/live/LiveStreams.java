@@ -2,10 +2,8 @@ package io.reprise.broker.web.live;
 
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.broker.JndiBrokerSource;
+import io.reprise.broker.web.broker.WebThreads;
 import io.reprise.broker.web.settings.WebSettings;
-import jakarta.annotation.Resource;
-import jakarta.enterprise.concurrent.ManagedExecutorService;
-import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterRegistration;
 import jakarta.servlet.ServletContext;
@@ -16,7 +14,6 @@ import jakarta.websocket.DeploymentException;
 import jakarta.websocket.server.ServerContainer;
 import java.time.InstantSource;
 import java.util.EnumSet;
-import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -24,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the live streams into the application as it starts: the servlet of server-sent events and the WebSocket, on the server's own
+ * Puts the live streams into the application as it starts: the servlet of server-sent events and the WebSocket, on the broker's own
  * executors; ends them as it stops. Named in {@code web.xml}.
  */
 public final class LiveStreams implements ServletContextListener {
@@ -34,24 +31,19 @@ public final class LiveStreams implements ServletContextListener {
     /** How often a stream shows that it lives (spec 3.4). */
     private static final long ALIVE_SECONDS = 15;
 
-    @Resource
-    private @Nullable ManagedExecutorService executor;
-
-    @Resource
-    private @Nullable ManagedScheduledExecutorService timer;
-
     private @Nullable LiveConnections connections;
     private @Nullable ScheduledFuture<?> ticking;
 
     @Override
     public void contextInitialized(ServletContextEvent event) {
+        WebThreads.Pools pools = WebThreads.of(event.getServletContext());
         start(
                 event.getServletContext(),
                 new JndiBrokerSource(),
                 InstantSource.system(),
                 WebSettings.read(System.getProperties()),
-                Objects.requireNonNull(executor, "not injected"),
-                Objects.requireNonNull(timer, "not injected"));
+                pools.workers(),
+                pools.timer());
     }
 
     /** The same with parts of one's own. */

@@ -7,17 +7,13 @@ import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.broker.JndiBrokerSource;
 import io.reprise.broker.web.security.ElytronSecrets;
+import io.reprise.broker.web.broker.WebThreads;
 import io.reprise.broker.web.settings.AllowedTargets;
 import io.reprise.broker.web.settings.WebSettings;
-import jakarta.annotation.Resource;
-import jakarta.enterprise.concurrent.ManagedExecutorService;
-import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
-import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
 import java.net.InetAddress;
 import java.time.InstantSource;
-import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -26,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has REST delivery points work as long as the application is there, on the server's executors. Named in {@code web.xml}. Before the broker
+ * Has REST delivery points work as long as the application is there, on the broker's executors. Named in {@code web.xml}. Before the broker
  * has started, and when it has stopped, there are none.
  */
 public final class Pushing implements ServletContextListener {
@@ -35,15 +31,6 @@ public final class Pushing implements ServletContextListener {
     /** How soon a change of the configuration is followed, and how exactly time limits are kept. */
     private static final long TICK_SECONDS = 1;
 
-    @Resource
-    private @Nullable ManagedExecutorService executor;
-
-    @Resource
-    private @Nullable ManagedScheduledExecutorService timer;
-
-    @Resource
-    private @Nullable ManagedThreadFactory threads;
-
     private @Nullable ScheduledFuture<?> ticking;
     private @Nullable HttpPoster poster;
     private @Nullable DeliveryPoints points;
@@ -51,12 +38,13 @@ public final class Pushing implements ServletContextListener {
 
     @Override
     public void contextInitialized(ServletContextEvent event) {
+        WebThreads.Pools pools = WebThreads.of(event.getServletContext());
         start(
                 new JndiBrokerSource(),
                 new Parts(
-                        Objects.requireNonNull(executor, "not injected"),
-                        Objects.requireNonNull(timer, "not injected"),
-                        Objects.requireNonNull(threads, "not injected"),
+                        pools.workers(),
+                        pools.timer(),
+                        pools.factory(),
                         WebSettings.read(System.getProperties()).allowedTargets(),
                         InetAddress::getAllByName,
                         ElytronSecrets::read,

@@ -2,15 +2,12 @@ package io.reprise.broker.web.receive;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.web.broker.WebThreads;
 import io.reprise.broker.web.settings.WebSettings;
-import jakarta.annotation.Resource;
-import jakarta.enterprise.concurrent.ManagedExecutorService;
-import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
 import jakarta.servlet.ServletContext;
 import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
 import java.time.InstantSource;
-import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -27,22 +24,17 @@ public final class Receiving implements ServletContextListener {
 
     private static final String ATTRIBUTE = HttpConsumers.class.getName();
 
-    @Resource
-    private @Nullable ManagedExecutorService executor;
-
-    @Resource
-    private @Nullable ManagedScheduledExecutorService timer;
-
     private @Nullable ScheduledFuture<?> ticking;
 
     @Override
     public void contextInitialized(ServletContextEvent event) {
+        WebThreads.Pools pools = WebThreads.of(event.getServletContext());
         start(
                 event.getServletContext(),
                 InstantSource.system(),
                 WebSettings.read(System.getProperties()),
-                Objects.requireNonNull(executor, "not injected"),
-                Objects.requireNonNull(timer, "not injected"));
+                pools.workers(),
+                pools.timer());
     }
 
     /** The same with parts of one's own. */

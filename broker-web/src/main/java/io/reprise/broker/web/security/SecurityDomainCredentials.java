@@ -4,13 +4,11 @@ import io.reprise.broker.model.access.CredentialCheck;
 import io.reprise.broker.model.access.Credentials;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.web.broker.JndiBrokerSource;
-import jakarta.annotation.Resource;
-import jakarta.enterprise.concurrent.ManagedScheduledExecutorService;
+import io.reprise.broker.web.broker.WebThreads;
 import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
-import java.util.Objects;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.wildfly.security.auth.server.SecurityDomain;
 
 /**
@@ -20,9 +18,6 @@ import org.wildfly.security.auth.server.SecurityDomain;
 public final class SecurityDomainCredentials implements ServletContextListener {
     private static final System.Logger LOG = System.getLogger(SecurityDomainCredentials.class.getName());
     private static final long RETRY_MILLIS = 200;
-
-    @Resource
-    private @Nullable ManagedScheduledExecutorService timer;
 
     private volatile boolean stopped;
 
@@ -35,11 +30,13 @@ public final class SecurityDomainCredentials implements ServletContextListener {
                     "the application has no Elytron security domain: users of beans and applications can't be checked");
             return;
         }
-        register(new DomainCheck(domain));
+        register(
+                new DomainCheck(domain),
+                WebThreads.of(event.getServletContext()).timer());
     }
 
     /** The engine may start after this. */
-    private void register(CredentialCheck check) {
+    private void register(CredentialCheck check, ScheduledExecutorService timer) {
         try {
             new JndiBrokerSource()
                     .broker()
@@ -47,8 +44,7 @@ public final class SecurityDomainCredentials implements ServletContextListener {
                     .checkedBy(check);
         } catch (BrokerException notYet) {
             if (!stopped) {
-                Objects.requireNonNull(timer, "not injected")
-                        .schedule(() -> register(check), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+                timer.schedule(() -> register(check, timer), RETRY_MILLIS, TimeUnit.MILLISECONDS);
             }
         }
     }

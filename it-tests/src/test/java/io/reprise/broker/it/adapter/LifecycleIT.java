@@ -3,10 +3,12 @@ package io.reprise.broker.it.adapter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.adapter.probe.BadBean;
+import io.reprise.broker.it.adapter.probe.BusyExecutorsServlet;
 import io.reprise.broker.it.adapter.probe.LiveBean;
 import io.reprise.broker.it.adapter.probe.WaitingBean;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SharedBroker;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +45,7 @@ class LifecycleIT {
 
     @Deployment(name = "live", managed = false, testable = false)
     static WebArchive archive() {
-        return live.archive(LiveBean.class);
+        return live.archive(LiveBean.class, BusyExecutorsServlet.class);
     }
 
     @BeforeEach
@@ -133,14 +135,43 @@ class LifecycleIT {
         assertThat(client.depth("it.live")).as("it was acknowledged").isZero();
     }
 
+    @Test
+    void deliveryAndOwnershipContinueWhileAnApplicationOccupiesTheDefaultExecutors() throws SQLException {
+        live.get("occupy");
+
+        client.sendToQueue("it.live", "a");
+
+        assertThat(live.awaitSeen("live", 1)).containsExactly("live a #1");
+        awaitOwnershipCheck();
+    }
+
+    /** Waits for a statement on the connection that holds the owner's lock. */
+    private static void awaitOwnershipCheck() throws SQLException {
+        long before = lastOwnershipQuery();
+        Awaitility.await().atMost(PATIENCE).until(() -> lastOwnershipQuery() > before);
+    }
+
+    private static long lastOwnershipQuery() throws SQLException {
+        List<String> ids = SharedBroker.database()
+                .column("SELECT query_id FROM information_schema.processlist"
+                        + " WHERE id = IS_USED_LOCK(CONCAT('reprise:', DATABASE(), ':default'))");
+        assertThat(ids).as("the owner holds its lock").hasSize(1);
+        return Long.parseLong(ids.get(0));
+    }
+
     /** A suspended server answers no HTTP request: what it did is in its log. */
     @Test
-    void stopAndGoOnWithSuspendAndResume() {
+    void stopAndGoOnWithSuspendAndResume() throws SQLException {
         ServerLog log = ServerLog.fromNow();
 
         suspend();
-        assertThat(log.containing("LiveBean")).anyMatch(line -> line.endsWith("is deactivated"));
-        resume();
+        try {
+            assertThat(log.containing("LiveBean")).anyMatch(line -> line.endsWith("is deactivated"));
+            awaitOwnershipCheck();
+        } finally {
+            resume();
+        }
+        assertThat(log.containing(" ERROR ")).isEmpty();
         client.awaitConsumers("it.live", 1, PATIENCE);
         client.sendToQueue("it.live", "a");
 

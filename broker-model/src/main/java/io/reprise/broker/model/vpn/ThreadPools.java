@@ -1,0 +1,72 @@
+package io.reprise.broker.model.vpn;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Thread pools that only the broker uses. In a server their threads come from its {@code ManagedThreadFactory}, because its
+ * executors reject tasks while it is suspended [WILDFLY.md 33]. Thread-safe.
+ */
+public final class ThreadPools implements AutoCloseable {
+    /** The size of a pool whose tasks may wait for the database. */
+    public static final int WORKERS = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
+
+    private static final System.Logger LOG = System.getLogger(ThreadPools.class.getName());
+
+    private final ThreadFactory factory;
+    private final List<ExecutorService> pools = new CopyOnWriteArrayList<>();
+
+    public ThreadPools(ThreadFactory factory) {
+        this.factory = factory;
+    }
+
+    public ThreadFactory factory() {
+        return factory;
+    }
+
+    /** Starts all threads at once, so that none inherits the class loader or identity of an application that submits a task. */
+    public ScheduledExecutorService start(String name, int threads) {
+        ScheduledThreadPoolExecutor pool = new ScheduledThreadPoolExecutor(threads, work -> newThread(name, work)) {
+            @Override
+            protected void afterExecute(Runnable task, @Nullable Throwable unused) {
+                logFailure((Future<?>) task);
+            }
+        };
+        pool.setRemoveOnCancelPolicy(true);
+        pool.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        pool.prestartAllCoreThreads();
+        pools.add(pool);
+        return pool;
+    }
+
+    private Thread newThread(String name, Runnable work) {
+        Thread thread = factory.newThread(work);
+        thread.setName("reprise-" + name + "-" + thread.getId());
+        return thread;
+    }
+
+    private static void logFailure(Future<?> task) {
+        try {
+            if (task.isDone() && !task.isCancelled()) {
+                task.get();
+            }
+        } catch (ExecutionException e) {
+            LOG.log(System.Logger.Level.ERROR, "A background task failed", e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Tasks that are due still run. Delayed and periodic ones are dropped. */
+    @Override
+    public void close() {
+        pools.forEach(ExecutorService::shutdown);
+    }
+}
