@@ -2,30 +2,24 @@ package io.reprise.broker.engine.store;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.Reader;
-import java.io.StringReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.Collection;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
-import org.flywaydb.core.api.MigrationVersion;
-import org.flywaydb.core.api.ResourceProvider;
-import org.flywaydb.core.api.output.MigrateResult;
-import org.flywaydb.core.api.resource.LoadableResource;
-import org.jspecify.annotations.Nullable;
+import org.flywaydb.core.api.resolver.MigrationResolver;
 
 /**
  * Brings the schema to this version's form. The migrations are named here, one by one, since looking for them would need to know how
  * each server's class loader keeps its files. Two nodes may start at once: one waits for the other.
  */
 final class SchemaMigration {
-    private static final String FOLDER = "db/migration/reprise/";
+    private static final String HISTORY = "reprise_schema_history";
     private static final List<String> MIGRATIONS = List.of(
             "V1__the_log_and_its_checkpoints.sql",
             "V2__deliveries_presented_and_moved.sql",
@@ -45,29 +39,63 @@ final class SchemaMigration {
      * @throws BrokerException if the user may not, or the schema is a newer version's
      */
     static void run(DataSource dataSource) {
+        List<Connection> borrowed = new ArrayList<>();
+        MigrationResolver scripts =
+                context -> MIGRATIONS.stream().map(MigrationScript::load).toList();
         try {
-            MigrateResult result = Flyway.configure(SchemaMigration.class.getClassLoader())
-                    .dataSource(dataSource)
-                    .table("reprise_schema_history")
+            forgetFailedAttempts(dataSource);
+            Flyway.configure(SchemaMigration.class.getClassLoader())
+                    .dataSource(recording(dataSource, borrowed))
+                    .table(HISTORY)
                     .baselineOnMigrate(true)
                     .baselineVersion("0")
-                    .resourceProvider(new NamedMigrations())
+                    .locations(new String[0])
+                    .skipDefaultResolvers(true)
+                    .resolvers(scripts)
                     .load()
                     .migrate();
-            requireSupported(result.initialSchemaVersion);
-        } catch (FlywayException failure) {
+        } catch (FlywayException | SQLException failure) {
+            // Flyway does not return a connection that broke, and repeated attempts would exhaust the pool.
+            borrowed.forEach(Connections::giveBack);
             throw new BrokerException(
-                    ErrorCode.DATABASE_ACCESS_REFUSED,
+                    SqlFailure.of(failure) == SqlFailure.UNCLEAR
+                            ? ErrorCode.DATABASE_UNAVAILABLE
+                            : ErrorCode.DATABASE_ACCESS_REFUSED,
                     "The schema cannot be brought to this version's form: " + SqlFailure.text(failure),
                     failure);
         }
     }
 
-    /** Flyway only warns about migrations newer than those it knows.  */
-    private static void requireSupported(@Nullable String version) {
-        String last = MIGRATIONS.get(MIGRATIONS.size() - 1);
-        String latest = last.substring(1, last.indexOf("__"));
-        if (MigrationVersion.fromVersion(version).isNewerThan(latest)) {
+
+    private static DataSource recording(DataSource pool, List<Connection> borrowed) {
+        return (DataSource) Proxy.newProxyInstance(
+                SchemaMigration.class.getClassLoader(),
+                new Class<?>[] {DataSource.class},
+                (self, method, arguments) -> {
+                    if (!method.getName().equals("getConnection")) {
+                        return method.invoke(pool, arguments);
+                    }
+                    Connection connection = pool.getConnection();
+                    borrowed.add(connection);
+                    return connection;
+                });
+    }
+
+    /** Flyway would demand a manual repair, but a {@link MigrationScript} can simply run again. */
+    private static void forgetFailedAttempts(DataSource dataSource) throws SQLException {
+        try (Connection connection = dataSource.getConnection();
+                Statement statement = connection.createStatement()) {
+            String exists = "SELECT COUNT(*) FROM information_schema.tables" + " WHERE table_schema = DATABASE() AND table_name = '" + HISTORY + "'"; if (number(connection, exists) > 0) {
+                requireSupported(connection);
+                statement.execute("DELETE FROM " + HISTORY + " WHERE NOT success");
+            }
+        }
+    }
+
+    /** Flyway only warns about migrations newer than those it knows. */
+    static void requireSupported(Connection connection) throws SQLException {
+        long version = number(connection, "SELECT MAX(CAST(version AS SIGNED)) FROM " + HISTORY);
+        String last = MIGRATIONS.get(MIGRATIONS.size() - 1); int latest = Integer.parseInt(last.substring(1, last.indexOf("__"))); if (version > latest) {
             throw new BrokerException(
                     ErrorCode.DATABASE_ACCESS_REFUSED,
                     "The database schema has version " + version + ", but this broker supports at most version "
@@ -75,63 +103,11 @@ final class SchemaMigration {
         }
     }
 
-    private static final class NamedMigrations implements ResourceProvider {
-        @Override
-        public @Nullable LoadableResource getResource(String name) {
-            return MIGRATIONS.stream()
-                    .filter(name::endsWith)
-                    .map(Migration::new)
-                    .findFirst()
-                    .orElse(null);
-        }
-
-        @Override
-        public Collection<LoadableResource> getResources(String prefix, String[] suffixes) {
-            return MIGRATIONS.stream()
-                    .filter(name ->
-                            name.startsWith(prefix) && Arrays.stream(suffixes).anyMatch(name::endsWith))
-                    .<LoadableResource>map(Migration::new)
-                    .toList();
-        }
-    }
-
-    private static final class Migration extends LoadableResource {
-        private final String name;
-
-        Migration(String name) {
-            this.name = name;
-        }
-
-        @Override
-        public Reader read() {
-            try (InputStream file = SchemaMigration.class.getClassLoader().getResourceAsStream(FOLDER + name)) {
-                if (file == null) {
-                    throw new IllegalStateException("Missing in the application: " + FOLDER + name);
-                }
-                return new StringReader(new String(file.readAllBytes(), StandardCharsets.UTF_8));
-            } catch (IOException failure) {
-                throw new UncheckedIOException(failure);
-            }
-        }
-
-        @Override
-        public String getAbsolutePath() {
-            return FOLDER + name;
-        }
-
-        @Override
-        public String getAbsolutePathOnDisk() {
-            return FOLDER + name;
-        }
-
-        @Override
-        public String getFilename() {
-            return name;
-        }
-
-        @Override
-        public String getRelativePath() {
-            return name;
+    private static long number(Connection connection, String query) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(query)) {
+            row.next();
+            return row.getLong(1);
         }
     }
 }
