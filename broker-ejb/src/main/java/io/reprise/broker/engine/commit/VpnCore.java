@@ -89,7 +89,8 @@ public final class VpnCore {
                 timer,
                 replays,
                 clock,
-                new DeliveryTokens()));
+                new DeliveryTokens(),
+                store.status()::mayPresent));
         directory.all().forEach(endpoint -> dispatch.load(endpoint, state.endpoint(endpoint.id()), state));
         this.overflow = new Overflow(dispatch);
         this.log = new LogRoom(state, directory);

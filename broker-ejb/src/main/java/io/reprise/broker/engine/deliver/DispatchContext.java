@@ -2,6 +2,7 @@ package io.reprise.broker.engine.deliver;
 
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
 /**
  * What every endpoint's dispatch of a VPN shares.
@@ -15,6 +16,7 @@ import java.util.concurrent.Executor;
  * @param replays keeps replays going
  * @param clock tells expiry and delays
  * @param tokens finds deliveries for settlement
+ * @param mayPresent false while another broker could have taken the VPN over [LOG.md L10]
  */
 public record DispatchContext(
         String vpn,
@@ -25,4 +27,5 @@ public record DispatchContext(
         DispatchTimer timer,
         ReplayLink replays,
         InstantSource clock,
-        DeliveryTokens tokens) {}
+        DeliveryTokens tokens,
+        BooleanSupplier mayPresent) {}

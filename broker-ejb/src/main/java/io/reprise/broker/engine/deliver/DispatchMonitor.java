@@ -124,6 +124,7 @@ final class DispatchMonitor {
      */
     boolean mayTake(EngineSession session) {
         return !session.isOver()
+                && context.mayPresent().getAsBoolean()
                 && isActive(session.flow())
                 && !places.solo().blocks(session)
                 && session.flow().hasRoom(config.settings().maxDeliveredUnackedMsgsPerFlow())

@@ -172,7 +172,9 @@ final class HandOver {
         EngineSession session = delivery.session();
         boolean first;
         synchronized (monitor) {
-            if (session.isOver() || !monitor.places().claims().isOf(delivery)) {
+            if (session.isOver()
+                    || !monitor.places().claims().isOf(delivery)
+                    || !monitor.context().mayPresent().getAsBoolean()) {
                 return false;
             }
             monitor.places().present(delivery, transition);
@@ -191,6 +193,10 @@ final class HandOver {
             sink.presented(delivery);
         }
         return true;
+    }
+
+    void wakeAll() {
+        monitor.changeForAll(() -> {});
     }
 
     /** Deliveries presented to a session and not settled. */

@@ -117,6 +117,11 @@ public final class VpnDispatch {
         endpoints.values().forEach(dispatch -> dispatch.seizures().releaseHeld());
     }
 
+    /** Wakes all waiting sessions after a pause in which nothing could be presented. */
+    public void resume() {
+        endpoints.values().forEach(dispatch -> dispatch.handOver().wakeAll());
+    }
+
     /** Delayed messages whose time has come are offered, though no timer said so: the clock may have jumped. */
     public void offerDue() {
         endpoints.values().forEach(EndpointDispatch::offerDue);

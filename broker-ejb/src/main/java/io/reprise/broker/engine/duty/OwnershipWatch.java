@@ -7,13 +7,16 @@ import io.reprise.broker.engine.store.VpnStore;
 public final class OwnershipWatch implements Duty {
     private final VpnStore store;
     private final Runnable lost;
+    private final Runnable resumed;
 
     /**
-     * @param lost called when another owner has taken over
+     * @param lost called when another owner has taken over, or the database has lost commits
+     * @param resumed called when delivery was paused and may continue
      */
-    public OwnershipWatch(VpnStore store, Runnable lost) {
+    public OwnershipWatch(VpnStore store, Runnable lost, Runnable resumed) {
         this.store = store;
         this.lost = lost;
+        this.resumed = resumed;
     }
 
     @Override
@@ -26,6 +29,8 @@ public final class OwnershipWatch implements Duty {
         }
         if (!owned) {
             lost.run();
+        } else if (store.status().endPause()) {
+            resumed.run();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.duty;
 
+import io.reprise.broker.engine.store.FencedException;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.error.BrokerException;
 
@@ -21,7 +22,7 @@ public final class SteadyDuty implements Runnable {
         try {
             duty.runOnce();
             lastFault = "";
-        } catch (StoreUnavailableException | BrokerException e) {
+        } catch (StoreUnavailableException | FencedException | BrokerException e) {
             report(System.Logger.Level.WARNING, e);
         } catch (RuntimeException e) {
             report(System.Logger.Level.ERROR, e);

@@ -37,6 +37,7 @@ record MessageEncoding(
         long contentBytes = 0;
         for (Message message : messages) {
             check(message);
+            requireDurable(message, store);
             EncodedMessage next = EncodedMessage.of(message);
             encoded.add(next);
             contentBytes += next.content().length;
@@ -46,6 +47,14 @@ record MessageEncoding(
                 : new MessageEncoding(encoded, null);
         result.checkEntry(store);
         return result;
+    }
+
+    /** The store would refuse it too, but together with everything else in the same entry [LOG.md L9]. */
+    private static void requireDurable(Message message, VpnStore store) {
+        String unsafe = store.status().unsafeSettings();
+        if (!unsafe.isEmpty() && message.deliveryMode() == DeliveryMode.PERSISTENT) {
+            throw new BrokerException(ErrorCode.NOT_STORED, "not stored: " + unsafe);
+        }
     }
 
     private static void check(Message message) {

@@ -88,6 +88,11 @@ public final class Recovery {
             throw corruptCheckpoint(
                     "checkpoint begins at entry " + from + ", the log ends at " + header.tailCommitNo(), null);
         }
+        if (checkpoint != null && checkpoint.asOf() > header.tailCommitNo()) {
+            throw corruptCheckpoint(
+                    "checkpoint includes entry " + checkpoint.asOf() + ", the log ends at " + header.tailCommitNo(),
+                    null);
+        }
         state.loadCommitNo(from - 1);
         fold(from, header.tailCommitNo());
         state.endRecovery();

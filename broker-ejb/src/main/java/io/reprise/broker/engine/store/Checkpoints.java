@@ -43,12 +43,12 @@ final class Checkpoints {
 
     private final Sessions sessions;
     private final String vpn;
-    private final long epoch;
+    private final OwnerWrites writes;
 
-    Checkpoints(Sessions sessions, String vpn, long epoch) {
+    Checkpoints(Sessions sessions, OwnerWrites writes) {
         this.sessions = sessions;
-        this.vpn = vpn;
-        this.epoch = epoch;
+        this.vpn = writes.vpn();
+        this.writes = writes;
     }
 
     /**
@@ -59,18 +59,15 @@ final class Checkpoints {
         batch.deletedEndpoints().forEach(endpoint -> deleteRows(OF_AN_ENDPOINT, endpoint, null));
         batch.droppedBacklogs()
                 .forEach(backlog -> deleteRows(OF_A_BACKLOG, backlog.endpointId(), backlog.generation()));
-        sessions.guarded(
-                vpn,
-                epoch,
-                session -> session.doWork(connection -> {
-                    for (Map.Entry<Class<?>, List<Object>> rows : byType(batch.upserts())) {
-                        DerivedTable.of(rows.getKey()).upsert(connection, rows.getValue());
-                    }
-                    for (Map.Entry<Class<?>, List<Object>> rows : byType(batch.deletes())) {
-                        DerivedTable.of(rows.getKey()).delete(connection, rows.getValue());
-                    }
-                    DerivedTable.of(Checkpoint.class).upsert(connection, List.of(batch.checkpoint()));
-                }));
+        writes.inTransaction(session -> session.doWork(connection -> {
+            for (Map.Entry<Class<?>, List<Object>> rows : byType(batch.upserts())) {
+                DerivedTable.of(rows.getKey()).upsert(connection, rows.getValue());
+            }
+            for (Map.Entry<Class<?>, List<Object>> rows : byType(batch.deletes())) {
+                DerivedTable.of(rows.getKey()).delete(connection, rows.getValue());
+            }
+            DerivedTable.of(Checkpoint.class).upsert(connection, List.of(batch.checkpoint()));
+        }));
     }
 
     private static Set<Map.Entry<Class<?>, List<Object>>> byType(List<Object> rows) {
@@ -85,7 +82,7 @@ final class Checkpoints {
         for (String table : tables) {
             int[] deleted = {ROWS_A_DELETE};
             while (deleted[0] == ROWS_A_DELETE) {
-                sessions.guarded(vpn, epoch, session -> {
+                writes.inTransaction(session -> {
                     MutationQuery delete = session.createNativeMutationQuery("DELETE FROM " + table
                                     + " WHERE vpn = :vpn AND endpoint_id = :endpoint"
                                     + (generation == null ? "" : " AND generation = :generation") + " LIMIT "

@@ -13,6 +13,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.AvailableSettings;
@@ -33,9 +34,11 @@ public final class Database implements VpnCatalog {
     private final VpnRows rows;
     private final String schema;
     private final List<String> warnings;
+    private final Supplier<PoolSize> poolSize;
     private final Runnable closePool;
 
-    private Database(DataSource pool, DatabaseOptions options, Runnable closePool) {
+    private Database(DataSource pool, DatabaseOptions options, Supplier<PoolSize> poolSize, Runnable closePool) {
+        this.poolSize = poolSize;
         this.options = options;
         this.closePool = closePool;
         dataSource = new PreparedDataSource(pool, new SessionSettings(options));
@@ -64,7 +67,7 @@ public final class Database implements VpnCatalog {
      * @throws BrokerException if it cannot be reached, refuses the user, or has settings that would lose messages
      */
     public static Database over(DataSource pool, DatabaseOptions options) {
-        return new Database(pool, options, () -> {});
+        return new Database(pool, options, PoolSize::ofServer, () -> {});
     }
 
     /**
@@ -75,7 +78,7 @@ public final class Database implements VpnCatalog {
     public static Database connect(String jdbcUrl, String user, String password, DatabaseOptions options) {
         PlainPool pool = PlainPool.open(jdbcUrl, user, password, options);
         try {
-            return new Database(pool.dataSource(), options, pool::close);
+            return new Database(pool.dataSource(), options, pool::size, pool::close);
         } catch (RuntimeException failure) {
             pool.close();
             throw failure;
@@ -89,7 +92,16 @@ public final class Database implements VpnCatalog {
 
     @Override
     public List<String> vpnNames() {
-        return rows.names();
+        try {
+            return rows.names();
+        } catch (StoreUnavailableException failure) {
+            throw DatabaseFailures.unusable(failure);
+        }
+    }
+
+    @Override
+    public PoolSize poolSize() {
+        return poolSize.get();
     }
 
     @Override

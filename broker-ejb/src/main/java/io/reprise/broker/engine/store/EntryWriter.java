@@ -15,31 +15,24 @@ import org.jspecify.annotations.Nullable;
 final class EntryWriter {
     private final PinnedLink link;
     private final CountDownLatch givenUp = new CountDownLatch(1);
-    private volatile SlotMark last;
+    private final OwnerWrites writes;
     private @Nullable AppendResult end;
 
-    /**
-     * @param opening what the takeover wrote
-     */
-    EntryWriter(PinnedLink link, SlotMark opening) {
+    EntryWriter(PinnedLink link, OwnerWrites writes) {
         this.link = link;
-        this.last = opening;
-    }
-
-    /** The last entry that is surely there. Any thread. */
-    SlotMark last() {
-        return last;
+        this.writes = writes;
     }
 
     AppendResult write(LogEntry entry, Attempt attempt) {
         if (end != null) {
             return end;
         }
+        SlotMark last = writes.lastEntry();
         if (entry.commitNo() != last.commitNo() + 1) {
             throw new IllegalArgumentException("Entry " + entry.commitNo() + " after " + last.commitNo());
         }
         StatelessSession session = link.session();
-        if (session == null || !fits(entry)) {
+        if (session == null || !fits(entry) || SlotContest.isUnsafe(entry, writes.status())) {
             return contest(entry, attempt, null);
         }
         try {
@@ -47,7 +40,7 @@ final class EntryWriter {
         } catch (RuntimeException failure) {
             return contest(entry, attempt, failure);
         }
-        last = SlotMark.of(entry);
+        writes.appended(SlotMark.of(entry));
         return AppendResult.committed();
     }
 
@@ -69,7 +62,7 @@ final class EntryWriter {
     }
 
     private AppendResult contest(LogEntry entry, Attempt attempt, @Nullable RuntimeException failure) {
-        SlotContest contest = new SlotContest(link, last, entry, attempt);
+        SlotContest contest = new SlotContest(link, writes, entry, attempt);
         if (!fits(entry)) {
             contest.refuse("Entry of " + size(entry) + " bytes; max_allowed_packet allows " + link.maxRowBytes());
         }
@@ -78,7 +71,8 @@ final class EntryWriter {
             result = contest.settle(givenUp);
         }
         if (result.kind() == Kind.COMMITTED || result.kind() == Kind.REFUSED) {
-            last = contest.settled(result);
+            writes.appended(contest.settled(result));
+            writes.status().writeFailure("");
         } else {
             end = result;
         }

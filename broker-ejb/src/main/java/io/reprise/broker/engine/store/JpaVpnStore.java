@@ -3,7 +3,6 @@ package io.reprise.broker.engine.store;
 import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.store.VpnTakeover;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,24 +16,27 @@ final class JpaVpnStore implements VpnStore {
     private final Sessions sessions;
     private final PinnedLink link;
     private final OwnerLock lock;
+    private final StoreStatus status;
+    private final OwnershipCheck ownership;
     private final EntryWriter writer;
     private final EntryReader reader;
     private final Uploads uploads;
     private final Reclaim reclaim;
     private final Checkpoints checkpoints;
 
-    JpaVpnStore(String vpn, SlotMark opening, Set<Long> openings, Sessions sessions, PinnedLink link, OwnerLock lock) {
-        this.vpn = vpn;
-        this.opening = opening;
+    JpaVpnStore(OwnerWrites writes, Set<Long> openings, Sessions sessions, PinnedLink link, OwnerLock lock) {
+        this.vpn = writes.vpn();
+        this.opening = writes.opening();
+        this.status = writes.status();
         this.sessions = sessions;
         this.link = link;
         this.lock = lock;
-        writer = new EntryWriter(link, opening);
+        ownership = new OwnershipCheck(sessions, lock, writes);
+        writer = new EntryWriter(link, writes);
         reader = new EntryReader(sessions, vpn);
-        uploads = new Uploads(sessions, vpn, opening.epoch());
-        reclaim = new Reclaim(
-                sessions, vpn, opening.epoch(), openings, () -> writer.last().commitNo());
-        checkpoints = new Checkpoints(sessions, vpn, opening.epoch());
+        uploads = new Uploads(sessions, writes);
+        reclaim = new Reclaim(writes, openings);
+        checkpoints = new Checkpoints(sessions, writes);
     }
 
     @Override
@@ -144,19 +146,12 @@ final class JpaVpnStore implements VpnStore {
 
     @Override
     public boolean verifyOwnership() {
-        Number epoch = sessions.call(
-                session -> session.createNativeQuery("SELECT epoch FROM vpn_owner WHERE vpn = :vpn", Long.class)
-                        .setParameter("vpn", vpn)
-                        .getSingleResultOrNull());
-        if (epoch == null || epoch.longValue() != opening.epoch()) {
-            return false;
-        }
-        try {
-            lock.touch();
-        } catch (SQLException failure) {
-            throw new StoreUnavailableException(SqlFailure.text(failure), failure);
-        }
-        return true;
+        return ownership.run();
+    }
+
+    @Override
+    public StoreStatus status() {
+        return status;
     }
 
     @Override

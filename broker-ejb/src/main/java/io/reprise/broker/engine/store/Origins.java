@@ -1,6 +1,9 @@
 package io.reprise.broker.engine.store;
 
 import java.security.SecureRandom;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import org.hibernate.StatelessSession;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +47,15 @@ final class Origins {
                         .setParameter("vpn", vpn)
                         .executeUpdate()
                 == 1;
+    }
+
+    /** Makes the next takeover create a new origin. */
+    static void invalidate(Connection connection, String vpn) throws SQLException {
+        try (PreparedStatement update =
+                connection.prepareStatement("UPDATE vpn SET origin_mark = NULL WHERE name = ?")) {
+            update.setString(1, vpn);
+            update.executeUpdate();
+        }
     }
 
     private static @Nullable Long mark(StatelessSession session) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
+import org.hibernate.jdbc.Work;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,24 +57,38 @@ final class OwnerLock implements AutoCloseable {
         return lock.hold(options.liveOwnerWait()) ? lock : null;
     }
 
-    /**
-     * A sign of life; takes the lock again if its connection was lost and nobody has it. Whether it is held: never once it was closed, when
-     * nobody would give it up again.
-     */
-    synchronized boolean touch() throws SQLException {
-        if (closed) {
+    /** Runs the work on the lock's connection, which resets the database's idle timer. Returns false if the lock is not held. */
+    synchronized boolean ifHeld(Work work) throws SQLException {
+        Holder connection = holder;
+        if (connection == null) {
             return false;
         }
-        Holder connection = holder;
-        if (connection != null) {
-            try {
-                return ask(connection.pooled(), "SELECT IS_USED_LOCK(?) = CONNECTION_ID()");
-            } catch (SQLException lost) {
-                holder = null;
-                connection.discard();
-            }
+        if (!isHeldBy(connection)) {
+            holder = null;
+            connection.discard();
+            return false;
         }
-        return hold(Duration.ZERO);
+        work.execute(connection.pooled());
+        return true;
+    }
+
+    private boolean isHeldBy(Holder connection) {
+        try {
+            return ask(connection.pooled(), "SELECT IS_USED_LOCK(?) = CONNECTION_ID()");
+        } catch (SQLException lost) {
+            return false;
+        }
+    }
+
+    /** Takes the lock again after its connection was lost, if it is free. Does nothing after {@link #close}. */
+    synchronized void retake() throws SQLException {
+        if (!closed && holder == null) {
+            hold(Duration.ZERO);
+        }
+    }
+
+    synchronized boolean isClosed() {
+        return closed;
     }
 
     @Override

@@ -65,15 +65,20 @@ final class PinnedLink {
         return begun;
     }
 
-    /** What a slot holds now, null if nothing; waits for those that are just writing it. The link is open. */
-    @Nullable
-    SlotMark read(long commitNo) throws SQLException {
+    Connection connection() throws SQLException {
         Connection open = connection;
         if (open == null) {
             throw new SQLException("The connection was dropped", "08003");
         }
-        try (PreparedStatement query = open.prepareStatement(
-                "SELECT epoch, nonce FROM log_entry WHERE vpn = ? AND commit_no = ? LOCK IN SHARE MODE")) {
+        return open;
+    }
+
+    /** What a slot holds now, null if nothing; waits for those that are just writing it. The link is open. */
+    @Nullable
+    SlotMark read(long commitNo) throws SQLException {
+        try (PreparedStatement query = connection()
+                .prepareStatement(
+                        "SELECT epoch, nonce FROM log_entry WHERE vpn = ? AND commit_no = ? LOCK IN SHARE MODE")) {
             query.setString(1, vpn);
             query.setLong(2, commitNo);
             try (ResultSet row = query.executeQuery()) {

@@ -10,8 +10,6 @@ import javax.sql.DataSource;
  * server has to say itself [LOG.md L1].
  */
 final class PlainPool {
-    /** Each VPN keeps two for itself. */
-    private static final int MOST_CONNECTIONS = 50;
 
     private static final long BORROW_TIMEOUT_MILLIS = 5_000;
     private static final int CONNECT_TIMEOUT_MILLIS = 4_000;
@@ -31,7 +29,7 @@ final class PlainPool {
         config.setJdbcUrl(jdbcUrl);
         config.setUsername(user);
         config.setPassword(password);
-        config.setMaximumPoolSize(MOST_CONNECTIONS);
+        config.setMaximumPoolSize(PoolSize.configured());
         config.setMinimumIdle(1);
         config.setConnectionTimeout(BORROW_TIMEOUT_MILLIS);
         // One try at once: a wrong password or a server that is away shows in its own words.
@@ -50,6 +48,10 @@ final class PlainPool {
 
     DataSource dataSource() {
         return pool;
+    }
+
+    PoolSize size() {
+        return new PoolSize(pool.getMaximumPoolSize(), false);
     }
 
     void close() {

@@ -66,7 +66,6 @@ final class SchemaMigration {
         }
     }
 
-
     private static DataSource recording(DataSource pool, List<Connection> borrowed) {
         return (DataSource) Proxy.newProxyInstance(
                 SchemaMigration.class.getClassLoader(),
@@ -85,7 +84,9 @@ final class SchemaMigration {
     private static void forgetFailedAttempts(DataSource dataSource) throws SQLException {
         try (Connection connection = dataSource.getConnection();
                 Statement statement = connection.createStatement()) {
-            String exists = "SELECT COUNT(*) FROM information_schema.tables" + " WHERE table_schema = DATABASE() AND table_name = '" + HISTORY + "'"; if (number(connection, exists) > 0) {
+            String exists = "SELECT COUNT(*) FROM information_schema.tables"
+                    + " WHERE table_schema = DATABASE() AND table_name = '" + HISTORY + "'";
+            if (number(connection, exists) > 0) {
                 requireSupported(connection);
                 statement.execute("DELETE FROM " + HISTORY + " WHERE NOT success");
             }
@@ -95,7 +96,9 @@ final class SchemaMigration {
     /** Flyway only warns about migrations newer than those it knows. */
     static void requireSupported(Connection connection) throws SQLException {
         long version = number(connection, "SELECT MAX(CAST(version AS SIGNED)) FROM " + HISTORY);
-        String last = MIGRATIONS.get(MIGRATIONS.size() - 1); int latest = Integer.parseInt(last.substring(1, last.indexOf("__"))); if (version > latest) {
+        String last = MIGRATIONS.get(MIGRATIONS.size() - 1);
+        int latest = Integer.parseInt(last.substring(1, last.indexOf("__")));
+        if (version > latest) {
             throw new BrokerException(
                     ErrorCode.DATABASE_ACCESS_REFUSED,
                     "The database schema has version " + version + ", but this broker supports at most version "

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Looks at a database's settings before anything is kept in it [LOG.md L1, L9]. Used once, by the thread that starts. */
+/** Checks all of a database's settings at start-up, and those that affect durability from then on [LOG.md L1, L9]. */
 final class ServerCheck {
     /** An entry has up to 1 MB and more if one message is that large; a chunk has 1 MiB. */
     private static final long LEAST_PACKET_BYTES = 4L << 20;
@@ -50,6 +50,25 @@ final class ServerCheck {
             throw new BrokerException(ErrorCode.BAD_DATABASE_SETTINGS, String.join("; ", check.problems));
         }
         return List.copyOf(check.warnings);
+    }
+
+    /** Returns the settings with which a crash could lose commits; empty if there are none. */
+    static String durabilityProblems(Connection connection) throws SQLException {
+        ServerCheck check = new ServerCheck();
+        check.readVariables(connection);
+        check.durability();
+        check.cluster();
+        return String.join("; ", check.problems);
+    }
+
+    /** Fails on a read-only server. Privileged users are exempt from {@code read_only}, so an empty update decides. */
+    static void requireWritable(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet readOnly = statement.executeQuery("SELECT CONCAT(@@global.read_only) NOT IN ('0', 'OFF')")) {
+            if (readOnly.next() && readOnly.getBoolean(1)) {
+                statement.execute("SET STATEMENT lock_wait_timeout = 1 FOR UPDATE vpn_owner SET touch = 0 WHERE FALSE");
+            }
+        }
     }
 
     private void readVariables(Connection connection) throws SQLException {

@@ -17,7 +17,9 @@ final class SessionSettings {
         statement = "SET SESSION sql_mode = 'STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION', innodb_lock_wait_timeout = "
                 + Math.max(1, options.answerTimeout().toSeconds() / 2)
                 + ", idle_write_transaction_timeout = "
-                + options.idleTransaction().toSeconds();
+                + options.idleTransaction().toSeconds()
+                // Local times are ambiguous in the hour that repeats when daylight saving time ends.
+                + ", time_zone = '+00:00'";
     }
 
     void apply(Connection connection) throws SQLException {

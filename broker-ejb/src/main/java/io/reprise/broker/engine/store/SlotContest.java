@@ -1,10 +1,15 @@
 package io.reprise.broker.engine.store;
 
+import io.reprise.broker.engine.log.Effect.BranchPrepared;
+import io.reprise.broker.engine.log.EntryCodec;
+import io.reprise.broker.engine.log.EntryHead;
+import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.store.AppendResult.Kind;
 import io.reprise.broker.engine.store.Attempt.ChangeFailure;
 import io.reprise.broker.model.store.LogEntry;
 import java.sql.SQLException;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.hibernate.StatelessSession;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +31,7 @@ final class SlotContest {
     private static final int REFUSALS_UNTIL_CLOSED = 3;
 
     private final PinnedLink link;
-    private final SlotMark before;
+    private final OwnerWrites writes;
     private final LogEntry entry;
     private final LogEntry closing;
     private final Attempt attempt;
@@ -35,12 +40,9 @@ final class SlotContest {
     private int refusals;
     private String reason = "";
 
-    /**
-     * @param before what the slot below holds for sure
-     */
-    SlotContest(PinnedLink link, SlotMark before, LogEntry entry, Attempt attempt) {
+    SlotContest(PinnedLink link, OwnerWrites writes, LogEntry entry, Attempt attempt) {
         this.link = link;
-        this.before = before;
+        this.writes = writes;
         this.entry = entry;
         this.attempt = attempt;
         this.closing = Takeover.closing(entry);
@@ -74,6 +76,7 @@ final class SlotContest {
                 if (result != null) {
                     return result;
                 }
+                writes.status().writeFailure(reason);
             }
         }
         return AppendResult.of(Kind.ABANDONED, "Given up at entry " + entry.commitNo() + ": " + reason);
@@ -89,17 +92,43 @@ final class SlotContest {
             StatelessSession session = link.session();
             if (session == null) {
                 session = link.open();
-                SlotMark found = link.read(before.commitNo());
-                if (!before.equals(found)) {
-                    return AppendResult.of(
-                            Kind.FENCED, "Entry " + before.commitNo() + " is no longer this owner's: " + found);
+                String fenced = checkNewConnection();
+                if (!fenced.isEmpty()) {
+                    return AppendResult.of(Kind.FENCED, fenced);
                 }
+            }
+            if (isUnsafe(sending, writes.status())) {
+                refuse(writes.status().unsafeSettings());
             }
             send(session);
             return done();
         } catch (SQLException | RuntimeException failure) {
             return failed(failure);
         }
+    }
+
+    /** The connection may lead to another server. Returns why this owner must not write there; empty if it may. */
+    private String checkNewConnection() throws SQLException {
+        if (writes.verify(link.connection()) == OwnerWrites.Verdict.ROLLED_BACK) {
+            return writes.status().rollback();
+        }
+        writes.status().readSettings(link.connection());
+        SlotMark before = writes.lastEntry();
+        SlotMark found = link.read(before.commitNo());
+        return before.equals(found) ? "" : "Entry " + before.commitNo() + " is no longer this owner's: " + found;
+    }
+
+    /** Whether the entry has a new persistent message that the database could lose after confirming it. */
+    static boolean isUnsafe(LogEntry entry, StoreStatus status) {
+        if (status.unsafeSettings().isEmpty()) {
+            return false;
+        }
+        EntryHead head = EntryCodec.decode(entry.head());
+        Stream<MessageSlot> prepared = head.effects().stream()
+                .flatMap(effect ->
+                        effect instanceof BranchPrepared branch ? branch.work().messages().stream() : Stream.empty());
+        return Stream.concat(head.messages().stream(), prepared)
+                .anyMatch(slot -> slot.persistent() && slot.alias() == null);
     }
 
     private void send(StatelessSession session) {

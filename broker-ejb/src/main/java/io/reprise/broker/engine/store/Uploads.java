@@ -20,17 +20,19 @@ final class Uploads {
     private final Sessions sessions;
     private final String vpn;
     private final long epoch;
+    private final OwnerWrites writes;
     private final AtomicLong lastUpload = new AtomicLong();
 
-    Uploads(Sessions sessions, String vpn, long epoch) {
+    Uploads(Sessions sessions, OwnerWrites writes) {
         this.sessions = sessions;
-        this.vpn = vpn;
-        this.epoch = epoch;
+        this.vpn = writes.vpn();
+        this.epoch = writes.opening().epoch();
+        this.writes = writes;
     }
 
     long store(byte[] content) {
         long upload = lastUpload.incrementAndGet();
-        sessions.call(session -> {
+        int chunks = sessions.call(session -> {
             int chunkNo = 0;
             int from = 0;
             do {
@@ -40,7 +42,28 @@ final class Uploads {
             } while (from < content.length);
             return chunkNo;
         });
+        confirm(upload, chunks);
         return upload;
+    }
+
+    /** Makes the chunks part of what the committer verifies after a reconnect, before it writes an entry for them [LOG.md L9]. */
+    private void confirm(long upload, int chunks) {
+        try {
+            writes.inTransaction(session -> {
+                long stored = session.createNativeQuery(
+                                "SELECT COUNT(*) FROM body_chunk WHERE vpn = :vpn AND epoch = :epoch AND upload = :upload",
+                                Long.class)
+                        .setParameter("vpn", vpn)
+                        .setParameter("epoch", epoch)
+                        .setParameter("upload", upload)
+                        .getSingleResult();
+                if (stored != chunks) {
+                    throw new FencedException("The database has lost part of a message body");
+                }
+            });
+        } catch (FencedException lost) {
+            throw new StoreUnavailableException(SqlFailure.text(lost), lost);
+        }
     }
 
     /** Only the bytes asked for leave the database; fewer than asked for at its end. */
@@ -77,7 +100,7 @@ final class Uploads {
 
     void delete(List<UploadRef> uploads) {
         for (UploadRef upload : uploads) {
-            sessions.guarded(vpn, epoch, session -> delete(session, upload));
+            writes.inTransaction(session -> delete(session, upload));
         }
     }
 

@@ -15,6 +15,9 @@ public interface VpnCatalog extends AutoCloseable {
     /** The VPNs that exist, in the order of names; {@code default} is one of them. Any thread. */
     List<String> vpnNames();
 
+    /** The size of the connection pool. Any thread. */
+    PoolSize poolSize();
+
     /**
      * How many undo log records InnoDB has still to purge [LOG.md L18]. Any thread.
      *

@@ -45,7 +45,14 @@ final class VpnOpening {
             }
             SlotMark opening = takeOver(vpn, node);
             link.open();
-            return new JpaVpnStore(vpn, opening, openings(vpn), sessions, link, lock);
+            OwnerWrites writes = new OwnerWrites(sessions, vpn, opening, new StoreStatus(options.ownerSilence()));
+            VpnStore store = new JpaVpnStore(writes, openings(vpn), sessions, link, lock);
+            // The committer's connection is newer than the takeover, and may lead to another server.
+            if (!store.verifyOwnership()) {
+                throw new BrokerException(
+                        ErrorCode.STEPPED_DOWN, "Ownership of VPN '" + vpn + "' was lost while it was being opened");
+            }
+            return store;
         } catch (Exception failure) {
             link.close();
             if (lock != null) {
@@ -78,7 +85,10 @@ final class VpnOpening {
     }
 
     private static SlotMark takeOver(StatelessSession session, String vpn, String node) {
+        // A newer broker may have migrated the schema while this one stood by.
+        session.doWork(SchemaMigration::requireSupported);
         LogEntry opening = new Takeover(session, vpn, node).run();
+        keepCheckpointAhead(session, opening);
         if (Origins.renewIfRestored(session, vpn, opening.commitNo())) {
             LOG.log(
                     System.Logger.Level.WARNING,
@@ -87,6 +97,15 @@ final class VpnOpening {
                     opening.commitNo());
         }
         return SlotMark.of(opening);
+    }
+
+    /** Recovery rejects a checkpoint beyond the tail. Opening entries must not extend the log until such a checkpoint fits. */
+    private static void keepCheckpointAhead(StatelessSession session, LogEntry opening) {
+        session.createNativeMutationQuery(
+                        "UPDATE checkpoint SET as_of = as_of + 1 WHERE vpn = :vpn AND as_of = :opening")
+                .setParameter("vpn", opening.vpn())
+                .setParameter("opening", opening.commitNo())
+                .executeUpdate();
     }
 
     private Set<Long> openings(String vpn) {

@@ -93,8 +93,13 @@ public interface VpnStore extends AutoCloseable {
     /** The database's clock, milliseconds of the epoch, by which the wall clock's jumps are judged [LOG.md L20]. Any thread. */
     long databaseMillis();
 
-    /** Whether this epoch still owns the VPN; also touches the liveness lock [LOG.md L10]. A background thread. */
+    /** Whether this epoch still owns the VPN and all its writes are there. Updates {@link #status} [LOG.md L9, L10]. Any thread. */
     boolean verifyOwnership();
+
+    /** The result of the latest checks of the database. Any thread; never blocks or throws. */
+    default StoreStatus status() {
+        return StoreStatus.UNMONITORED;
+    }
 
     /** Chunk rows of dead epochs, or of this one older than {@code olderThanMillis}, that are not in {@code referenced}: deleted; how many uploads. A background thread. */
     int sweepUploads(java.util.Set<UploadRef> referenced, long olderThanMillis);

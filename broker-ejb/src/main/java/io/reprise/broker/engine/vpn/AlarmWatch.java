@@ -19,6 +19,8 @@ final class AlarmWatch implements Duty {
     /** A committer that is so long at one entry is stalled. */
     static final Duration STALLED = Duration.ofSeconds(10);
 
+    private static final Duration ROLLBACK_SHOWN = Duration.ofHours(24);
+
     private final VpnLife life;
     private final Alarms alarms;
     private final Supplier<String> databaseFault;
@@ -55,14 +57,22 @@ final class AlarmWatch implements Duty {
         String failure = life.failure();
         set(AlarmCode.DATABASE_AWAY, !fault.isEmpty(), fault);
         set(AlarmCode.VPN_NOT_SERVED, fault.isEmpty() && !failure.isEmpty(), failure);
-        set(AlarmCode.VPN_STANDS_BY, life.status() == VpnStatus.FENCED, life.detail());
+        set(AlarmCode.VPN_STANDS_BY, life.status() == VpnStatus.FENCED || life.isServedElsewhere(), life.detail());
         set(AlarmCode.CLOCK_REFUSED, life.isClockRefused(), "this machine's clock jumped");
         Tenure tenure = life.tenureOrNull();
+        database(tenure);
         committer(tenure);
         prepared(tenure == null ? null : tenure.core().figures());
         if (tenure != null) {
             spools.look(tenure.core());
         }
+    }
+
+    private void database(@Nullable Tenure tenure) {
+        String unsafe = tenure == null ? "" : tenure.store().status().unsafeSettings();
+        set(AlarmCode.DATABASE_UNSAFE, !unsafe.isEmpty(), unsafe);
+        String rollback = life.rollbackSince(clock.instant().minus(ROLLBACK_SHOWN));
+        set(AlarmCode.DATABASE_ROLLED_BACK, !rollback.isEmpty(), rollback);
     }
 
     private void committer(@Nullable Tenure tenure) {

@@ -267,7 +267,8 @@ public final class EngineBroker implements Broker {
             connectSoon(RETRY_MILLIS);
             return;
         }
-        life(DEFAULT_VPN).openSoon(0);
+        // The default VPN decides whether this broker serves the others.
+        life(DEFAULT_VPN).tryOpen();
         others.forEach(life -> life.openSoon(0));
         watchVpns();
     }
@@ -352,7 +353,7 @@ public final class EngineBroker implements Broker {
 
     @Override
     public VpnView createVpn(VpnName name, VpnSettings settings) {
-        connected().createVpn(name, settings);
+        vpns.create(name, settings);
         vpns.enterAll(List.of(name.text())).forEach(VpnLife::tryOpen);
         // Whoever looked for VPNs may have been quicker.
         life(name.text()).awaitTried(OPEN_LIMIT);
@@ -380,7 +381,8 @@ public final class EngineBroker implements Broker {
     @Override
     public List<HealthCheck> health() {
         List<HealthCheck> checks = new ArrayList<>();
-        String fault = vpns.databaseFault();
+        String unavailable = vpns.databaseFault();
+        String fault = unavailable.isEmpty() ? vpns.unsafeSettings() : unavailable;
         checks.add(new HealthCheck(
                 "database", database != null && fault.isEmpty(), fault.isEmpty() ? databaseDetail : fault));
         for (VpnLife life : vpns.lives()) {

@@ -3,10 +3,17 @@ package io.reprise.broker.engine.vpn;
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.duty.SteadyDuty;
 import io.reprise.broker.engine.metrics.EngineMetrics;
+import io.reprise.broker.engine.repair.DamagedVpn;
 import io.reprise.broker.engine.store.VpnCatalog;
+import io.reprise.broker.engine.store.VpnStore;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.management.Events;
+import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.VpnName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +24,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +44,7 @@ final class EngineVpns {
     private final EngineMetrics metrics;
     private final Alarms alarms;
     private final Events events;
+    private final VpnCapacity capacity;
     private volatile boolean closed;
 
     /**
@@ -49,6 +59,7 @@ final class EngineVpns {
             Alarms alarms,
             Events events) {
         this.database = database;
+        this.capacity = new VpnCapacity(database);
         this.databaseTrouble = databaseTrouble;
         this.parts = parts;
         this.metrics = metrics;
@@ -105,6 +116,7 @@ final class EngineVpns {
      * @param wait for the committer of one that was deleted
      */
     void look(Duration wait) {
+        followDefaultVpn();
         // Those known first: one that is made meanwhile is not taken for deleted, nor one that is deleted meanwhile for
         // made.
         List<VpnLife> known = vpns.values().stream().map(Served::life).toList();
@@ -145,7 +157,7 @@ final class EngineVpns {
     private VpnLife life(String name) {
         return new VpnLife(
                 name,
-                () -> database.get().openVpn(name, parts.settings().node()),
+                () -> open(name),
                 parts,
                 new CommitCounters(),
                 new VpnEvents(
@@ -155,9 +167,48 @@ final class EngineVpns {
                         parts.threads().duties()));
     }
 
+    /** Stores a new VPN, if the pool has room for it. */
+    void create(VpnName name, VpnSettings settings) {
+        capacity.create(name, settings);
+    }
+
+    private VpnStore open(String name) {
+        if (!name.equals(Broker.DEFAULT_VPN) && isStandby()) {
+            throw new BrokerException(
+                    ErrorCode.LIVE_OWNER_EXISTS, "VPN '" + name + "' is left to the broker that owns VPN 'default'");
+        }
+        capacity.reserve(name);
+        return database.get().openVpn(name, parts.settings().node());
+    }
+
+    /** A server is ready only if it serves every VPN, so they all go to the owner of the default VPN [LOG.md L10]. */
+    private void followDefaultVpn() {
+        // Listed first, so that VPNs opened after a takeover of the default VPN are not released.
+        List<Tenure> served = tenures().toList();
+        if (isStandby()) {
+            served.forEach(tenure -> tenure.stepDown("another broker owns VPN 'default'"));
+            lives().stream().flatMap(life -> Stream.ofNullable(life.damaged())).forEach(DamagedVpn::release);
+        }
+    }
+
+    private boolean isStandby() {
+        VpnLife first = find(Broker.DEFAULT_VPN);
+        return first != null && first.isServedElsewhere();
+    }
+
+    private Stream<Tenure> tenures() {
+        return lives().stream().flatMap(life -> Stream.ofNullable(life.tenureOrNull()));
+    }
+
     private @Nullable ScheduledFuture<?> watchAlarms(VpnLife life) {
+
         AlarmWatch watch = new AlarmWatch(life, alarms, databaseTrouble, parts.clock(), AlarmWatch.Limits.USUAL);
-        SteadyDuty duty = new SteadyDuty("alarm watch of VPN '" + life.vpn() + "'", watch);
+        SteadyDuty duty = new SteadyDuty("alarm watch of VPN '" + life.vpn() + "'", () -> {
+            // On this thread, because an exhausted pool blocks the background tasks.
+            capacity.recheck(life);
+            watch.runOnce();
+        });
+
         long millis = parts.settings().dutyInterval().toMillis();
         try {
             return parts.threads().alarms().scheduleWithFixedDelay(duty, millis, millis, TimeUnit.MILLISECONDS);
@@ -177,6 +228,7 @@ final class EngineVpns {
         }
         served.end();
         life.stop(wait);
+        capacity.release(life.vpn());
         metrics.forget(life.vpn());
         for (AlarmCode code : AlarmCode.values()) {
             alarms.set(code, life.vpn(), Map.of(), parts.clock().instant());
@@ -185,9 +237,17 @@ final class EngineVpns {
 
     /** What running VPNs' last look at the database found wrong; empty if nothing, or if none runs. */
     String databaseFault() {
-        return lives().stream()
-                .map(VpnLife::tenureOrNull)
-                .map(tenure -> tenure == null ? "" : tenure.databaseFault())
+        return first(Tenure::databaseFault);
+    }
+
+    /** The database settings that could lose commits; empty if there are none, or if no VPN runs. */
+    String unsafeSettings() {
+        return first(tenure -> tenure.store().status().unsafeSettings());
+    }
+
+    private String first(Function<Tenure, String> problem) {
+        return tenures()
+                .map(problem)
                 .filter(fault -> !fault.isEmpty())
                 .findFirst()
                 .orElse("");

@@ -32,6 +32,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -82,7 +83,7 @@ final class Tenure implements VpnEpoch {
         this.threads = parts.threads();
         this.settings = parts.settings();
         this.clock = new ConfirmedClock(parts.clock(), System::nanoTime, store::databaseMillis);
-        this.ownershipWatch = steady("ownership watch", new OwnershipWatch(store, this::ownershipLost));
+
         EndpointDirectory directory = new EndpointDirectory();
         RoutingTable routing = new RoutingTable();
         EndpointEntities.load(store.loadConfiguration(), directory, routing);
@@ -111,6 +112,8 @@ final class Tenure implements VpnEpoch {
                 threads.timer(),
                 clock,
                 () -> directory.vpn().settings()));
+        this.ownershipWatch =
+                steady("ownership watch", new OwnershipWatch(store, this::ownershipLost, core.dispatch()::resume));
         this.features = parts.features();
         this.featureState = Map.of(
                 Publishing.class,
@@ -139,7 +142,9 @@ final class Tenure implements VpnEpoch {
 
     /** Recovers the VPN from its store. */
     static Tenure recover(VpnStore store, EngineParts parts, CommitCounters counters, CommitListener listener) {
-        return new Tenure(store, Recovery.recover(store), parts, counters, listener);
+        try (Heartbeat unused = heartbeat(store, parts.threads(), parts.settings())) {
+            return new Tenure(store, Recovery.recover(store), parts, counters, listener);
+        }
     }
 
     /**
@@ -149,7 +154,9 @@ final class Tenure implements VpnEpoch {
      */
     void start(Consumer<CoreEnd> ended) {
 
-        core.onLive(live);
+        try (Heartbeat unused = heartbeat(store, threads, settings)) {
+            core.onLive(live);
+        }
 
         state(TemporaryEndpoints.class).deleteLeftOver();
         Thread committer = threads.committers().newThread(() -> {
@@ -175,9 +182,27 @@ final class Tenure implements VpnEpoch {
         every(settings.dutyInterval(), "history", live::age);
         every(settings.dutyInterval(), "upload sweep", new UploadSweeper(core));
         every(settings.dutyInterval(), "access", access);
-        every(threads.ownership(), settings.dutyInterval(), "ownership watch", ownershipWatch);
+        every(threads.ownership(), checkInterval(store, settings), "ownership watch", ownershipWatch);
         features.epochStarted(this);
         committer.start();
+    }
+
+    private record Heartbeat(ScheduledFuture<?> task) implements AutoCloseable {
+        @Override
+        public void close() {
+            task.cancel(false);
+        }
+    }
+
+    /** Keeps the owner's lock during recovery. Otherwise two brokers could keep taking a large VPN from each other. */
+    private static Heartbeat heartbeat(VpnStore store, EngineThreads threads, EngineSettings settings) {
+        long millis = checkInterval(store, settings).toMillis();
+        SteadyDuty check = new SteadyDuty("heartbeat of VPN '" + store.vpn() + "'", store::verifyOwnership);
+        return new Heartbeat(threads.ownership().scheduleWithFixedDelay(check, 0, millis, TimeUnit.MILLISECONDS));
+    }
+
+    private static Duration checkInterval(VpnStore store, EngineSettings settings) {
+        return Collections.min(List.of(settings.dutyInterval(), store.status().checkInterval()));
     }
 
     private SteadyDuty steady(String name, Duty duty) {
@@ -205,10 +230,19 @@ final class Tenure implements VpnEpoch {
 
     /** An idle owner finds out here; a busy one at its next append. */
     private void ownershipLost() {
-        LOG.log(System.Logger.Level.ERROR, "VPN '" + store.vpn() + "' was taken over by another broker: stepping down");
+        String rollback = store.status().rollback();
+        stepDown(rollback.isEmpty() ? "it was taken over by another broker" : rollback);
+    }
+
+    /** Ends the epoch without waiting for the database. The VPN is then opened again, or stands by. */
+    void stepDown(String reason) {
+        if (over) {
+            return;
+        }
+        String text = "VPN '" + store.vpn() + "' steps down: " + reason;
+        LOG.log(System.Logger.Level.ERROR, text);
         store.interruptAppend();
-        core.close(new CommitOutcome.Rejected(
-                ErrorCode.STEPPED_DOWN, "VPN '" + store.vpn() + "' was taken over by another broker"));
+        core.close(new CommitOutcome.Rejected(ErrorCode.STEPPED_DOWN, text));
     }
 
     /**
@@ -248,7 +282,8 @@ final class Tenure implements VpnEpoch {
 
     /** Why the database can't be used, as the watch of ownership found at its last look; empty if it can. */
     String databaseFault() {
-        return ownershipWatch.lastFault();
+        String fault = ownershipWatch.lastFault();
+        return fault.isEmpty() ? store.status().fault() : fault;
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.vpn.HealthCheck;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
@@ -30,8 +31,6 @@ import org.jspecify.annotations.Nullable;
 final class VpnLife implements LocalVpn {
     private static final System.Logger LOG = System.getLogger(VpnLife.class.getName());
     private static final long RETRY_MILLIS = 1_000;
-    /** A standby looks ever less often; each look waits for the owner to go, so that a takeover is not late for it [LOG.md L10]. */
-    private static final long LONGEST_STANDBY_MILLIS = 16_000;
 
     private final String vpn;
     private final Supplier<VpnStore> opener;
@@ -45,7 +44,8 @@ final class VpnLife implements LocalVpn {
     /** Why it could not be opened when that was last tried; empty if it could, or another owns it. */
     private String failure = "";
 
-    private long retryMillis = RETRY_MILLIS;
+    private String rollback = "";
+    private Instant rolledBackAt = Instant.MIN;
     private @Nullable Tenure tenure;
     private volatile boolean gone;
     private volatile boolean initialized;
@@ -166,6 +166,11 @@ final class VpnLife implements LocalVpn {
         return standsBy && tenureOrNull() == null;
     }
 
+    /** Describes the latest loss of commits if it was detected after the given time; otherwise empty. */
+    synchronized String rollbackSince(Instant time) {
+        return rolledBackAt.isAfter(time) ? rollback : "";
+    }
+
     /** Whether whoever serves it refuses a jump of this machine's clock now. */
     boolean isClockRefused() {
         Tenure current = tenureOrNull();
@@ -268,6 +273,7 @@ final class VpnLife implements LocalVpn {
             return false;
         }
         tenure = opened;
+        standsBy = false;
         ended = new CountDownLatch(1);
         move(VpnStatus.ACTIVE, "serving");
         return true;
@@ -289,7 +295,6 @@ final class VpnLife implements LocalVpn {
         status = to;
         detail = reason;
         failure = "";
-        retryMillis = RETRY_MILLIS;
     }
 
     /** Opens the VPN in the background, again and again until that works or it is stopped. */
@@ -334,7 +339,8 @@ final class VpnLife implements LocalVpn {
             LOG.log(System.Logger.Level.INFO, "VPN ''{0}'' is no more: {1}", vpn, refused.getMessage());
             gone();
         } else {
-            openSoon(triedInVain(e));
+            triedInVain(e);
+            openSoon(RETRY_MILLIS);
         }
     }
 
@@ -343,8 +349,8 @@ final class VpnLife implements LocalVpn {
         await(tried, wait);
     }
 
-    /** Says why it could not be opened, once for each cause; how long to wait until the next try. */
-    private synchronized long triedInVain(RuntimeException e) {
+    /** Says why it could not be opened, once for each cause. */
+    private synchronized void triedInVain(RuntimeException e) {
         boolean owned = e instanceof BrokerException refused && refused.code() == ErrorCode.LIVE_OWNER_EXISTS;
         standsBy = owned;
         String cause = String.valueOf(e.getMessage());
@@ -353,7 +359,7 @@ final class VpnLife implements LocalVpn {
             move(VpnStatus.FENCED, cause);
         } else if (!cause.equals(detail)) {
             detail = cause;
-            if (owned && status == VpnStatus.FENCED) {
+            if (owned) {
                 LOG.log(System.Logger.Level.INFO, "VPN ''{0}'': standing by: {1}", vpn, cause);
             } else {
                 LOG.log(
@@ -362,15 +368,6 @@ final class VpnLife implements LocalVpn {
                         e);
             }
         }
-        return nextRetryMillis();
-    }
-
-    private long nextRetryMillis() {
-        long now = retryMillis;
-        if (status == VpnStatus.FENCED) {
-            retryMillis = Math.min(LONGEST_STANDBY_MILLIS, 2 * now);
-        }
-        return now;
     }
 
     private void ended(Tenure which, CoreEnd how) {
@@ -390,7 +387,12 @@ final class VpnLife implements LocalVpn {
         if (gone || status != VpnStatus.ACTIVE) {
             return false;
         }
-        if (how == CoreEnd.REBUILD) {
+        String lost = which.store().status().rollback();
+        if (!lost.isEmpty()) {
+            rollback = lost;
+            rolledBackAt = parts.clock().instant();
+            move(VpnStatus.RECOVERING, lost);
+        } else if (how == CoreEnd.REBUILD) {
             move(VpnStatus.RECOVERING, "recovering");
         } else {
             move(VpnStatus.FENCED, "another broker took it over");

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -47,6 +48,7 @@ public final class FaultyProxy implements Closeable {
     private final Deque<Runnable> late = new ArrayDeque<>();
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final AtomicInteger marked = new AtomicInteger();
+    private volatile boolean blackHole;
     private CountDownLatch held = new CountDownLatch(1);
     private CountDownLatch letGo = new CountDownLatch(1);
 
@@ -100,6 +102,17 @@ public final class FaultyProxy implements Closeable {
         letGo = new CountDownLatch(1);
     }
 
+    /** Drops all traffic and hides the end of connections from both sides, until {@link #cutAll()}. */
+    public void blackHole() {
+        blackHole = true;
+    }
+
+    /** Ends every connection. New ones work. */
+    public void cutAll() {
+        blackHole = false;
+        List.copyOf(sockets).forEach(FaultyProxy::closeQuietly);
+    }
+
     @Override
     public void close() throws IOException {
         listener.close();
@@ -126,7 +139,7 @@ public final class FaultyProxy implements Closeable {
         try {
             while (true) {
                 Socket client = listener.accept();
-                Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort);
+                Socket server = connectFor(client);
                 client.setTcpNoDelay(true);
                 server.setTcpNoDelay(true);
                 sockets.add(client);
@@ -140,6 +153,15 @@ public final class FaultyProxy implements Closeable {
             if (!listener.isClosed()) {
                 start("accept", this::accept);
             }
+        }
+    }
+
+    private Socket connectFor(Socket client) throws IOException {
+        try {
+            return new Socket(InetAddress.getLoopbackAddress(), serverPort);
+        } catch (IOException refused) {
+            client.close();
+            throw refused;
         }
     }
 
@@ -239,7 +261,9 @@ public final class FaultyProxy implements Closeable {
         }
 
         private void forward(byte[] bytes, int length) throws IOException {
-            server.getOutputStream().write(bytes, 0, length);
+            if (!blackHole) {
+                server.getOutputStream().write(bytes, 0, length);
+            }
         }
 
         private void forwardAndAwait(byte[] bytes, int length) throws IOException, InterruptedException {
@@ -260,7 +284,7 @@ public final class FaultyProxy implements Closeable {
                         letGoLatch().await();
                         holdAnswers = false;
                     }
-                    if (!dropAnswers) {
+                    if (!dropAnswers && !blackHole) {
                         out.write(bytes, 0, length);
                     }
                     signalAnswered();
@@ -280,6 +304,9 @@ public final class FaultyProxy implements Closeable {
         }
 
         private void end() {
+            if (blackHole) {
+                return;
+            }
             closeQuietly(client);
             closeQuietly(server);
             sockets.remove(client);

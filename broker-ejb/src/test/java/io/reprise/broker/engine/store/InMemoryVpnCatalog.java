@@ -17,6 +17,7 @@ import java.util.TreeMap;
 public final class InMemoryVpnCatalog implements VpnCatalog {
     private final Map<String, InMemoryVpnStore> stores = new TreeMap<>();
     private final InstantSource clock;
+    private volatile PoolSize poolSize = new PoolSize(Integer.MAX_VALUE, false);
 
     public InMemoryVpnCatalog(InstantSource clock) {
         this.clock = clock;
@@ -40,6 +41,15 @@ public final class InMemoryVpnCatalog implements VpnCatalog {
     @Override
     public synchronized List<String> vpnNames() {
         return stores.keySet().stream().filter(name -> vpn(name).isPresent()).toList();
+    }
+
+    @Override
+    public PoolSize poolSize() {
+        return poolSize;
+    }
+
+    public void poolSize(PoolSize size) {
+        poolSize = size;
     }
 
     @Override

@@ -143,9 +143,9 @@ class L7TakeoverTest {
 
     @Test
     void guardsEveryOtherWritingTransaction() {
+        UploadRef upload = new UploadRef(former.epoch(), former.upload(new byte[10]));
         try (VpnStore next = takeOver()) {
             LogEntry rewritten = next.readHeads(slot - 1, slot - 1).get(0);
-            UploadRef upload = new UploadRef(former.epoch(), former.upload(new byte[10]));
 
             assertFenced(() -> former.writeCheckpoint(Rows.batch(Rows.checkpoint(vpn, slot))));
             assertFenced(() -> former.deleteEntries(List.of(2L)));

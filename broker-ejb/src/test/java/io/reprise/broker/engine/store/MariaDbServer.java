@@ -112,6 +112,21 @@ public final class MariaDbServer implements AutoCloseable {
         server.start();
     }
 
+    /** SIGSTOP. */
+    public void pause() {
+        server.pause();
+    }
+
+    /** SIGCONT. */
+    public void resume() {
+        server.resume();
+    }
+
+    /** The data directory, which may be copied while the server is paused and replaced while it is down. */
+    public Path data() {
+        return server.log().resolveSibling("data");
+    }
+
     @Override
     public void close() {
         if (server.isRunning()) {

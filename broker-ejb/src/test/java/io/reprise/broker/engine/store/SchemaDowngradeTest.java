@@ -3,36 +3,37 @@ package io.reprise.broker.engine.store;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.error.BrokerException;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Test;
-import org.mariadb.jdbc.MariaDbDataSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @NullMarked
 class SchemaDowngradeTest {
-    @Test
-    void rejectsASchemaThatANewerBrokerHasMigrated() throws SQLException {
-        MariaDbServer server = MariaDbServer.shared();
-        String schema = server.newDatabase();
-        MariaDbDataSource dataSource = new MariaDbDataSource(server.url(schema));
-        dataSource.setUser(server.user());
-        dataSource.setPassword(server.password());
-        SchemaMigration.run(dataSource);
-        // A restart on the current schema must still succeed.
-        SchemaMigration.run(dataSource);
+    private final MariaDbServer server = MariaDbServer.shared();
+    private final String schema = server.newDatabase();
 
-        try (Connection connection = server.connect(schema);
-                Statement statement = connection.createStatement()) {
-            statement.execute("""
-                    INSERT INTO reprise_schema_history
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void neitherStartsNorTakesOverOnASchemaThatANewerBrokerHasMigrated(boolean completely) {
+        try (Database standby = connect()) {
+            server.execute("""
+                    INSERT INTO %s.reprise_schema_history
                       (installed_rank, version, description, type, script, checksum, installed_by, execution_time, success)
-                    VALUES (1000, '1000', 'future', 'SQL', 'V1000__future.sql', 1, 'test', 1, TRUE)""");
-        }
+                    VALUES (1000, '1000', 'future', 'SQL', 'V1000__future.sql', 1, 'test', 1, %s)""".formatted(schema, completely));
 
-        assertThatThrownBy(() -> SchemaMigration.run(dataSource))
+            assertRefused(() -> connect().close());
+            assertRefused(() -> standby.openVpn("default", "standby").close());
+        }
+    }
+
+    private Database connect() {
+        return Database.connect(server.url(schema), server.user(), server.password(), DatabaseOptions.defaults());
+    }
+
+    private static void assertRefused(ThrowingCallable action) {
+        assertThatThrownBy(action)
                 .isInstanceOf(BrokerException.class)
-                .hasMessageContainingAll("version 1000", "restore a backup");
+                .hasMessageMatching(".*has version 1000.*at most version \\d+.*restore a backup.*");
     }
 }

@@ -53,13 +53,13 @@ class L10StandbyTest {
     }
 
     @Test
-    void l10_looksEverLessOftenWhileTheOtherLivesAndAtOnceAgainTheNextTime() throws Exception {
+    void l10_triesToTakeOverEverySecondWhileTheOtherLives() throws Exception {
         fence();
         List<Duration> delays = new ArrayList<>();
         for (int i = 0; i < 7; i++) {
             delays.add(broker.duties.retry());
         }
-        assertThat(delays).extracting(Duration::toSeconds).containsExactly(1L, 1L, 2L, 4L, 8L, 16L, 16L);
+        assertThat(delays).extracting(Duration::toSeconds).containsOnly(1L);
         broker.otherIsGone();
         broker.duties.retry();
 

@@ -267,31 +267,6 @@ class SeveralVpnsTest {
         }
     }
 
-    @Test
-    void brokersOnOneDatabaseMayServeAVpnEach() throws Exception {
-        String vpn;
-        try (StandingBy other = new StandingBy(broker.url)) {
-            vpn = makeUntilItServesOne(other.broker);
-
-            assertThat(other.broker.vpn(vpn).commit(WorkUnit.publishing(message("t", "x"))))
-                    .isInstanceOf(Stored.class);
-            assertThat(publish("default", "t", "x")).isInstanceOf(Stored.class);
-        }
-        assertThat(serving(vpn, broker.broker)).isSameAs(broker.broker);
-        assertThat(publish(vpn, "t", "x")).isInstanceOf(Stored.class);
-    }
-
-    /** Who makes one serves it, but if the other is quicker to look. */
-    private String makeUntilItServesOne(EngineBroker maker) {
-        String vpn;
-        int made = 0;
-        do {
-            vpn = ORDERS + made++;
-            maker.createVpn(VpnName.of(vpn), VpnSettings.DEFAULTS);
-        } while (serving(vpn, maker, broker.broker) != maker);
-        return vpn;
-    }
-
     /** Who of them serves it, as soon as one does. */
     private static EngineBroker serving(String vpn, EngineBroker... brokers) {
         return Awaitility.await()

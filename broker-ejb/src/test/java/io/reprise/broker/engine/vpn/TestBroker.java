@@ -21,6 +21,9 @@ import java.util.function.Supplier;
 
 /** A whole engine in this JVM on a database of its own, which a later one can take over. */
 final class TestBroker implements AutoCloseable {
+    /** The node name of a broker whose ownership checks never run. */
+    private static final String PAUSED = "paused";
+
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(4, runnable -> {
         Thread thread = new Thread(runnable, "duties");
         thread.setDaemon(true);
@@ -64,6 +67,9 @@ final class TestBroker implements AutoCloseable {
                             return thread;
                         },
                         threads,
+                        threads,
+                        new EngineThreads(Thread::new, threads, threads).timer(),
+                        settings.node().equals(PAUSED) ? new HandDrivenDuties() : threads,
                         threads),
                 settings,
                 clock);
@@ -83,9 +89,11 @@ final class TestBroker implements AutoCloseable {
     /** Gives no sign of life while it idles, as a paused process: after a second it counts as dead. */
     static TestBroker withoutSignsOfLife() {
         MariaDbServer server = MariaDbServer.shared();
-        EngineSettings settings = TestSettings.defaults("paused")
+
+        EngineSettings settings = TestSettings.defaults(PAUSED)
                 .withDutyInterval(Duration.ofHours(1))
                 .build();
+
         DatabaseOptions options = DatabaseOptions.defaults().withOwnerSilence(Duration.ofSeconds(1));
         return new TestBroker(server.url(server.newDatabase()), InstantSource.system(), settings, options);
     }

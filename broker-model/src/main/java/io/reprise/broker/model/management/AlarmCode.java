@@ -60,7 +60,7 @@ public enum AlarmCode {
     /** Of the VPN. */
     DATABASE_AWAY(
             "VPN",
-            "The database is unavailable.",
+            "The database is unavailable, read-only or failing to write.",
             "Start the database, or fix the cause given in the detail (address, credentials, disk space)."
                     + " Stored messages are safe, and the broker resumes automatically. Sends in progress may end "
                     + "with an unknown outcome."),
@@ -122,6 +122,14 @@ public enum AlarmCode {
             "endpoint",
             "A message has failed 10 or more times, and no limit will end its redelivery.",
             "Fix the consumer, delete the message, or set `maxRedelivery` on the endpoint or bean so that the message is dead-lettered."),
+    DATABASE_UNSAFE(
+            "VPN",
+            "A database setting has changed so that a crash could lose commits. Persistent messages are rejected.",
+            "Correct the setting that the detail names. Publishing resumes automatically."),
+    DATABASE_ROLLED_BACK(
+            "VPN",
+            "The database lost commits while the broker ran, as when a lagging replica is promoted. The VPN recovers from the remaining data and takes a new origin.",
+            "Resend what was published shortly before the failover, and expect repeated deliveries. The alarm clears after 24 hours or at a restart."),
     /** Of a listener; shown in the default VPN. */
     LISTENER_DOWN(
             "listener",

@@ -2,8 +2,7 @@ package io.reprise.broker.model.vpn;
 
 /**
  * The start-up bean that adapter and web look up, as {@code java:global/broker-ear/broker-ejb/Lifecycle!} and this
- * interface's name. It hands out the broker, a plain object, so that nobody calls an EJB on the hot path and settlements work
- * while the beans are already gone [WILDFLY.md 16].
+ * interface's name. It hands out the broker, a plain object, so that nobody calls an EJB on the hot path.
  */
 public interface BrokerLocator {
     /** The JNDI name under which the bean is bound, without a container's prefix. */

@@ -1,6 +1,7 @@
 package io.reprise.broker.it.adapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.it.adapter.probe.StartupSender;
 import io.reprise.broker.it.server.ServerSettings;
@@ -48,7 +49,7 @@ class RestartIT {
     static void start(@TempDir Path folder) throws IOException {
         Path definitions = Files.writeString(folder.resolve("definitions.json"), """
                 {"definitionsVersion": 1, "msgVpns": [{"msgVpnName": "default",
-                  "queues": [{"queueName": "it.started", "ingressEnabled": true}]}]}
+                  "queues": [{"queueName": "it.started", "ingressEnabled": true}]}, {"msgVpnName": "second"}]}
                 """);
         ServerSettings settings = SuiteServer.settings(Path.of("target", "it", "restart"), TestSchema.create())
                 .withProperty("reprise.engine.definitionsFile", definitions.toString());
@@ -62,6 +63,10 @@ class RestartIT {
                 .deploy(ShrinkWrap.create(WebArchive.class, "startup.war").addClass(StartupSender.class));
         client.awaitReady(TIMEOUT);
         endIdleThreadsAfterTheNextReload();
+        write(
+                Operations.createAddress("subsystem", "datasources", "data-source", "RepriseDS"),
+                "max-pool-size",
+                new ModelNode(6));
     }
 
     /** An idle thread of the server's pools references its last task, and with it a class loader, until it runs another. */
@@ -119,6 +124,27 @@ class RestartIT {
                         .as("boots without errors")
                         .filteredOn(line -> line.contains("WFLYSRV0025"))
                         .hasSize(2));
+    }
+
+    @Test
+    @Order(3)
+    void theSizeOfTheDatasourcesPoolLimitsTheNumberOfVpns() {
+
+        assertThatThrownBy(() -> client.createVpn("third")).hasMessageContainingAll("max-pool-size", "at least 8");
+    }
+
+    @Test
+    @Order(4)
+    void theBrokerClosesBeforeItsDatasourceAtAReloadAndAtShutdown() throws IOException {
+        server.stop();
+
+        List<String> log = Files.readAllLines(server.log());
+        assertThat(log).noneMatch(line -> line.matches(".*(IJ031013|IJ000615|WFLYEE0110|WFLYCTL0013).*"));
+        assertThat(log)
+                .filteredOn(line -> line.matches(".*(broker closed|Unbound .*RepriseDS).*"))
+                .map(line -> line.contains("RepriseDS") ? "datasource" : "broker")
+                .as("a reload, a redeployment and the shutdown")
+                .containsExactly("broker", "datasource", "broker", "broker", "datasource");
     }
 
     private static List<String> jcmd(String command) throws IOException {

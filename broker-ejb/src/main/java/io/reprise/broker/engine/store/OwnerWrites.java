@@ -1,0 +1,135 @@
+package io.reprise.broker.engine.store;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.hibernate.StatelessSession;
+
+/**
+ * Remembers an owner's latest writes, and checks that the database still has them [LOG.md L8, L9]. A replica or a file copy holds
+ * a prefix of the commits. It is therefore complete if it has the last log entry and the last value of {@code vpn_owner.touch},
+ * which counts all other write transactions. Thread-safe.
+ */
+final class OwnerWrites {
+    private static final String QUERY = """
+            SELECT o.epoch, o.touch,
+              EXISTS (SELECT 1 FROM log_entry WHERE vpn = o.vpn AND commit_no = ? AND nonce = ?),
+              EXISTS (SELECT 1 FROM log_entry WHERE vpn = o.vpn AND commit_no = ? AND nonce = ?)
+                AND (SELECT MIN(commit_no) FROM vpn_takeover WHERE vpn = o.vpn AND epoch > ?) > ?,
+              EXISTS (SELECT 1 FROM vpn WHERE name = o.vpn AND origin_mark IS NULL)
+            FROM vpn_owner o WHERE o.vpn = ?""";
+
+    private final Sessions sessions;
+    private final String vpn;
+    private final SlotMark opening;
+    private final StoreStatus status;
+    private final AtomicLong lastTouch = new AtomicLong();
+    private volatile SlotMark lastEntry;
+
+    enum Verdict {
+        OWNED,
+        TAKEN_OVER,
+        ROLLED_BACK
+    }
+
+    /**
+     * @param continued whether a later owner began after the last entry, and so was entitled to delete it
+     * @param marked whether a former owner or an administrator has reported a rollback
+     */
+    private record Stored(long epoch, long touch, boolean hasLastEntry, boolean continued, boolean marked) {}
+
+    OwnerWrites(Sessions sessions, String vpn, SlotMark opening, StoreStatus status) {
+        this.sessions = sessions;
+        this.vpn = vpn;
+        this.opening = opening;
+        this.status = status;
+        this.lastEntry = opening;
+    }
+
+    String vpn() {
+        return vpn;
+    }
+
+    SlotMark opening() {
+        return opening;
+    }
+
+    StoreStatus status() {
+        return status;
+    }
+
+    SlotMark lastEntry() {
+        return lastEntry;
+    }
+
+    void appended(SlotMark entry) {
+        lastEntry = entry;
+    }
+
+    /**
+     * Runs a write transaction other than an append.
+     *
+     * @throws FencedException if the epoch is over or an earlier write is missing; nothing was written
+     */
+    void inTransaction(Consumer<StatelessSession> work) {
+        AtomicLong touch = new AtomicLong();
+        sessions.guarded(vpn, opening.epoch(), session -> {
+            // The owner's row is locked and incremented, so the reclaimer cannot delete the entry meanwhile.
+            Stored stored = session.doReturningWork(connection -> read(connection, lastEntry));
+            if (!stored.hasLastEntry() || stored.touch() <= lastTouch.get()) {
+                throw new FencedException(describeLoss());
+            }
+            touch.set(stored.touch());
+            work.accept(session);
+        });
+        lastTouch.accumulateAndGet(touch.get(), Math::max);
+    }
+
+    /** Reports a rollback only after recording it in the database, so that whichever broker opens the VPN takes a new origin. */
+    Verdict verify(Connection connection) throws SQLException {
+        while (status.rollback().isEmpty()) {
+            SlotMark entry = lastEntry;
+            long touch = lastTouch.get();
+            Stored stored = read(connection, entry);
+            if (stored.touch() >= touch && (stored.hasLastEntry() || stored.continued())) {
+                if (stored.epoch() != opening.epoch()) {
+                    return Verdict.TAKEN_OVER;
+                }
+                if (!stored.marked()) {
+                    return Verdict.OWNED;
+                }
+                status.rolledBack("Another broker or an administrator reported that the database lost commits");
+            } else if (entry.equals(lastEntry)) { // otherwise the entry may have been reclaimed
+                Origins.invalidate(connection, vpn);
+                status.rolledBack(describeLoss());
+            }
+        }
+        return Verdict.ROLLED_BACK;
+    }
+
+    private String describeLoss() {
+        return "The database has lost commits of VPN '" + vpn + "', whose log had reached entry "
+                + lastEntry.commitNo();
+    }
+
+    private Stored read(Connection connection, SlotMark entry) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement(QUERY)) {
+            query.setLong(1, entry.commitNo());
+            query.setLong(2, entry.nonce());
+            query.setLong(3, opening.commitNo());
+            query.setLong(4, opening.nonce());
+            query.setLong(5, opening.epoch());
+            query.setLong(6, entry.commitNo());
+            query.setString(7, vpn);
+            try (ResultSet row = query.executeQuery()) {
+                return row.next()
+                        ? new Stored(
+                                row.getLong(1), row.getLong(2), row.getBoolean(3), row.getBoolean(4), row.getBoolean(5))
+                        : new Stored(0, 0, false, false, false);
+            }
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.reprise.broker.engine.store;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/**
+ * Keeps an owner's lock alive, verifies the database and renews the lease [LOG.md L9, L10]. It uses the lock's connection, so an
+ * exhausted pool cannot cause a takeover. Thread-safe.
+ */
+final class OwnershipCheck {
+    private final Sessions sessions;
+    private final OwnerLock lock;
+    private final OwnerWrites writes;
+    private final StoreStatus status;
+
+    OwnershipCheck(Sessions sessions, OwnerLock lock, OwnerWrites writes) {
+        this.sessions = sessions;
+        this.lock = lock;
+        this.writes = writes;
+        this.status = writes.status();
+    }
+
+    /** See {@link VpnStore#verifyOwnership}. */
+    boolean run() {
+        try {
+            if (!lock.ifHeld(this::confirm)) {
+                retakeLock();
+            }
+            return true;
+        } catch (FencedException lost) {
+            status.endLease();
+            return false;
+        } catch (SQLException failure) {
+            status.endLease();
+            throw new StoreUnavailableException(SqlFailure.text(failure), failure);
+        }
+    }
+
+    private void retakeLock() throws SQLException {
+        status.endLease();
+        requireOpen();
+        sessions.call(session -> {
+            session.doWork(this::requireOwner);
+            return true;
+        });
+        lock.retake();
+        if (!lock.ifHeld(this::confirm)) {
+            throw new SQLException("Another connection holds the lock of VPN '" + writes.vpn() + "'");
+        }
+    }
+
+    private void confirm(Connection connection) throws SQLException {
+        long askedNanos = System.nanoTime();
+        requireOwner(connection);
+        status.readSettings(connection);
+        ServerCheck.requireWritable(connection);
+        status.renewLease(askedNanos);
+    }
+
+    private void requireOwner(Connection connection) throws SQLException {
+        requireOpen();
+        if (writes.verify(connection) != OwnerWrites.Verdict.OWNED) {
+            throw new FencedException("This broker no longer owns VPN '" + writes.vpn() + "'");
+        }
+    }
+
+    private void requireOpen() {
+        if (lock.isClosed()) {
+            throw new FencedException("The store of VPN '" + writes.vpn() + "' is closed");
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.reprise.broker.engine.store;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import java.lang.management.ManagementFactory;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+
+/**
+ * The size of the connection pool, which JDBC does not expose.
+ *
+ * @param assumed whether the server did not report it. WildFly does so only after it has booted, and only with the JMX subsystem
+ */
+public record PoolSize(int connections, boolean assumed) {
+    private static final System.Logger LOG = System.getLogger(PoolSize.class.getName());
+    private static final String PROPERTY = "reprise.db.connections";
+    private static final String DATASOURCE = "jboss.as:subsystem=datasources,data-source=RepriseDS";
+    private static final int MINIMUM = 4;
+
+    /** The size of an embedded broker's pool. The default equals that of the setup script. */
+    static int configured() {
+        String value = System.getProperty(PROPERTY, "50").strip();
+        if (!value.matches("\\d{1,9}") || Integer.parseInt(value) < MINIMUM) {
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER, PROPERTY, "'" + value + "'", "a whole number of at least " + MINIMUM);
+        }
+        return Integer.parseInt(value);
+    }
+
+    /** The datasource's {@code max-pool-size}, or {@link #configured} while the server's JMX subsystem does not provide it. */
+    static PoolSize ofServer() {
+        MBeanServer server = ManagementFactory.getPlatformMBeanServer();
+        try {
+            // WildFly logs an error for a direct read of a resource that it does not have yet.
+            ObjectName datasource = new ObjectName(DATASOURCE);
+            if (server.isRegistered(datasource)
+                    && server.getAttribute(datasource, "maxPoolSize") instanceof Integer size) {
+                return new PoolSize(size, false);
+            }
+        } catch (JMException | RuntimeException unavailable) {
+            LOG.log(System.Logger.Level.DEBUG, "Cannot read the size of the datasource's pool", unavailable);
+        }
+        return new PoolSize(configured(), true);
+    }
+}

@@ -1,0 +1,97 @@
+package io.reprise.broker.engine.store;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** What the owner of a VPN last learned about its database [LOG.md L9, L10]. Any thread may read it without blocking. */
+public final class StoreStatus {
+    /** For a store without a database server. Its lease does not expire. */
+    static final StoreStatus UNMONITORED = new StoreStatus(Duration.ofNanos(Long.MAX_VALUE / 2));
+
+    private final Duration lease;
+    private final AtomicBoolean deliveryPaused = new AtomicBoolean();
+    private final AtomicReference<String> unsafeSettings = new AtomicReference<>("");
+    private volatile long leaseEndNanos;
+    private volatile String writeFailure = "";
+    private volatile String rollback = "";
+
+    /** The lease ends a tenth earlier than the database releases a silent owner's lock. */
+    StoreStatus(Duration ownerSilence) {
+        lease = ownerSilence.minus(ownerSilence.dividedBy(10));
+        renewLease(System.nanoTime());
+    }
+
+    /** The longest interval between ownership checks that keeps the lease from expiring. */
+    public Duration checkInterval() {
+        return lease.dividedBy(4);
+    }
+
+    /** Whether the lease is valid. Without it, another broker may already have delivered the messages. */
+    public boolean mayPresent() {
+        boolean valid = hasLease();
+        if (!valid) {
+            deliveryPaused.set(true);
+        }
+        return valid;
+    }
+
+    /** Returns true once when the lease is valid again after {@link #mayPresent} refused. Consumers must then be woken. */
+    public boolean endPause() {
+        return hasLease() && deliveryPaused.getAndSet(false);
+    }
+
+    /** Why the database cannot be used; empty if it can. */
+    public String fault() {
+        String failure = writeFailure;
+        return failure.isEmpty() && !hasLease()
+                ? "The database has not confirmed this broker's ownership; delivery is paused"
+                : failure;
+    }
+
+    /** Names the settings with which the database could lose commits; empty if there are none. */
+    public String unsafeSettings() {
+        return Objects.requireNonNull(unsafeSettings.get());
+    }
+
+    /** Describes the commits that the database has lost; empty if it has lost none. */
+    public String rollback() {
+        return rollback;
+    }
+
+    private boolean hasLease() {
+        return System.nanoTime() - leaseEndNanos < 0;
+    }
+
+    /** Takes the time from before the request that the database confirmed, because its answer may have been delayed. */
+    void renewLease(long askedNanos) {
+        leaseEndNanos = askedNanos + lease.toNanos();
+    }
+
+    void endLease() {
+        leaseEndNanos = System.nanoTime();
+    }
+
+    void writeFailure(String cause) {
+        writeFailure = cause;
+    }
+
+    void rolledBack(String description) {
+        rollback = description;
+        endLease();
+    }
+
+    void readSettings(Connection connection) throws SQLException {
+        String before = unsafeSettings.get();
+        String problems = ServerCheck.durabilityProblems(connection);
+        if (problems.isEmpty()) {
+            // Another connection may have reached an unsafe server meanwhile.
+            unsafeSettings.compareAndSet(before, "");
+        } else {
+            unsafeSettings.set("Unsafe database settings: " + problems);
+        }
+    }
+}

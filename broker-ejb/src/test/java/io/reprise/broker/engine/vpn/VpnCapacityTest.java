@@ -1,0 +1,82 @@
+package io.reprise.broker.engine.vpn;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.reprise.broker.engine.store.InMemoryVpnCatalog;
+import io.reprise.broker.engine.store.MariaDbServer;
+import io.reprise.broker.engine.store.PoolSize;
+import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.vpn.VpnName;
+import java.time.InstantSource;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Each VPN keeps two connections, so the pool limits their number. */
+@NullMarked
+class VpnCapacityTest {
+    private final String url = MariaDbServer.shared().url(BrokerNode.newSchema(MariaDbServer.shared()));
+
+    @AfterEach
+    void restorePoolSize() {
+        System.clearProperty("reprise.db.connections");
+    }
+
+    @Test
+    void refusesTheVpnThatWouldExhaustThePoolUntilAnotherIsDeleted() {
+        try (BrokerNode node = start(6).withQueue()) {
+            create(node, "second");
+
+            assertThatThrownBy(() -> create(node, "third"))
+                    .hasMessageContainingAll("'third'", "reprise.db.connections", "at least 8");
+            assertThatThrownBy(() -> create(node, "second")).hasMessageContaining("exists already");
+            assertThat(node.broker.vpnNames()).containsExactly("default", "second");
+            node.publish("x".repeat(300_000)).orThrow();
+
+            node.broker.deleteVpn("second", -1);
+            create(node, "third");
+            assertThat(node.serves("third")).isTrue();
+        }
+    }
+
+    @Test
+    void leavesSurplusVpnsClosedWhenThePoolHasShrunk() {
+        try (BrokerNode node = start(6).withQueue()) {
+            create(node, "second");
+        }
+
+        try (BrokerNode node = start(4)) {
+            BrokerNode.await(
+                    "the refusal",
+                    () -> node.serves("default")
+                            && node.broker.life("second").failure().contains("reprise.db.connections"));
+
+            assertThat(node.publish("x".repeat(300_000))).isInstanceOf(CommitOutcome.Stored.class);
+        }
+    }
+
+    @Test
+    void closesSurplusVpnsWhenTheServerReportsItsPoolAfterBooting() {
+        InMemoryVpnCatalog catalog = new InMemoryVpnCatalog(InstantSource.system());
+        catalog.createVpn(VpnName.of("second"), VpnSettings.DEFAULTS);
+        catalog.poolSize(new PoolSize(4, true));
+        try (BrokerNode node = new BrokerNode(() -> catalog).awaitReady()) {
+            catalog.poolSize(new PoolSize(4, false));
+
+            BrokerNode.await(
+                    "the refusal", () -> node.broker.life("second").failure().contains("at least 6"));
+            assertThat(node.serves("default")).isTrue();
+        }
+    }
+
+    private BrokerNode start(int connections) {
+        System.setProperty("reprise.db.connections", String.valueOf(connections));
+        return new BrokerNode(url);
+    }
+
+    private static void create(BrokerNode node, String vpn) {
+        node.broker.createVpn(VpnName.of(vpn), VpnSettings.DEFAULTS);
+    }
+}
