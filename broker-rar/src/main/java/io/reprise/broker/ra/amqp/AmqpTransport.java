@@ -3,7 +3,6 @@ package io.reprise.broker.ra.amqp;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.wire.CloseReason;
 import io.reprise.broker.ra.amqp.message.Address;
@@ -23,20 +22,14 @@ import org.apache.qpid.protonj2.buffer.impl.ProtonByteArrayBuffer;
 import org.apache.qpid.protonj2.engine.Connection;
 import org.apache.qpid.protonj2.engine.Engine;
 import org.apache.qpid.protonj2.engine.EngineFactory;
-import org.apache.qpid.protonj2.engine.EngineHandler;
-import org.apache.qpid.protonj2.engine.EngineHandlerContext;
-import org.apache.qpid.protonj2.engine.IncomingAMQPEnvelope;
-import org.apache.qpid.protonj2.engine.OutgoingAMQPEnvelope;
 import org.apache.qpid.protonj2.engine.exceptions.EngineStateException;
 import org.apache.qpid.protonj2.engine.impl.ProtonConstants;
 import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.transport.AMQPHeader;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
-import org.apache.qpid.protonj2.types.transport.Attach;
 import org.apache.qpid.protonj2.types.transport.Close;
 import org.apache.qpid.protonj2.types.transport.ErrorCondition;
 import org.apache.qpid.protonj2.types.transport.Open;
-import org.apache.qpid.protonj2.types.transport.Transfer;
 import org.jspecify.annotations.Nullable;
 
 /** Connects a socket to a protonj2 engine, and handles protocol headers, open, heartbeats and close. */
@@ -135,12 +128,7 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
             }
         });
         created.errorHandler(failed -> wire.execute(() -> onFailure(failed.failureCause())));
-        // Frames are read from the last handler to the first, which consumes them.
-        EngineHandler performatives = created.pipeline().first();
-        created.pipeline()
-                .removeFirst()
-                .addFirst("guard", new FrameGuard())
-                .addFirst(ProtonConstants.AMQP_PERFORMATIVE_HANDLER, performatives);
+        EngineFilter.install(created, this);
         // Half the real timeout is advertised [AMQP 1.0 §2.4.5].
         created.start()
                 .setContainerId(CONTAINER_ID)
@@ -257,35 +245,6 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
     public void channelInactive(ChannelHandlerContext context) {
         if (connection != null) {
             connection.socketClosed();
-        }
-    }
-
-    private final class FrameGuard implements EngineHandler {
-        /** The engine closes on its own only when it rejects a frame. That close is logged and sent like any other. */
-        @Override
-        public void handleWrite(EngineHandlerContext context, OutgoingAMQPEnvelope frame) {
-            if (frame.getBody() instanceof Close close) {
-                wire.disconnect(
-                        CloseReason.PROTOCOL_ERROR,
-                        "Invalid frame: " + close.getError().getDescription());
-            } else {
-                context.fireWrite(frame);
-            }
-        }
-
-        /** The engine would silently ignore the fields for link resumption [AMQP 1.0 §2.6.13]. */
-        @Override
-        public void handleRead(EngineHandlerContext context, IncomingAMQPEnvelope frame) {
-            if ((frame.getBody() instanceof Attach attach
-                            && attach.getUnsettled() != null
-                            && !attach.getUnsettled().isEmpty())
-                    || (frame.getBody() instanceof Transfer transfer && transfer.getResume())) {
-                disconnect(
-                        CloseReason.PROTOCOL_ERROR,
-                        AmqpErrors.of(ErrorCode.NOT_SUPPORTED, "Link resumption is not supported"));
-            } else {
-                context.fireRead(frame);
-            }
         }
     }
 }

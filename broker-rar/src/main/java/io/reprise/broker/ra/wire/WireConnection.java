@@ -293,8 +293,7 @@ public final class WireConnection {
         LOG.log(
                 level,
                 () -> listener.protocol() + " connection " + id + " from " + address + " "
-                        + event.substring(0, Math.min(event.length(), 1000))
-                                .replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?"));
+                        + event.substring(0, Math.min(event.length(), 1000)));
     }
 
     private final class PipelineEnd extends ChannelInboundHandlerAdapter {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.wire.CloseReason;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.qpid.protonj2.types.Binary;
@@ -16,14 +17,21 @@ import org.apache.qpid.protonj2.types.messaging.Modified;
 import org.apache.qpid.protonj2.types.messaging.Rejected;
 import org.apache.qpid.protonj2.types.messaging.Released;
 import org.apache.qpid.protonj2.types.transactions.Coordinator;
+import org.apache.qpid.protonj2.types.transactions.Declare;
+import org.apache.qpid.protonj2.types.transactions.Declared;
+import org.apache.qpid.protonj2.types.transactions.Discharge;
+import org.apache.qpid.protonj2.types.transactions.TransactionalState;
 import org.apache.qpid.protonj2.types.transactions.TxnCapability;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.apache.qpid.protonj2.types.transport.Attach;
 import org.apache.qpid.protonj2.types.transport.Close;
 import org.apache.qpid.protonj2.types.transport.DeliveryState;
 import org.apache.qpid.protonj2.types.transport.Detach;
+import org.apache.qpid.protonj2.types.transport.Disposition;
 import org.apache.qpid.protonj2.types.transport.Flow;
+import org.apache.qpid.protonj2.types.transport.LinkError;
 import org.apache.qpid.protonj2.types.transport.Open;
+import org.apache.qpid.protonj2.types.transport.Role;
 import org.apache.qpid.protonj2.types.transport.Transfer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,14 +140,15 @@ final class LinkProtocolTest extends AmqpFixture {
     void creditIsWithheldUntilMessagesAreStored() throws IOException {
         set("maxUnconfirmed", 1);
         RawPeer peer = peer().producer("orders");
-        broker.store("default").goAway();
-        try {
-            peer.send(peer.nextTransfer(), DURABLE).send(peer.nextTransfer(), DURABLE);
+        byte[] first = RawPeer.frame(peer.nextTransfer(), DURABLE);
+        byte[] second = RawPeer.frame(peer.nextTransfer(), DURABLE);
 
-            assertThat(peer.closeError()).startsWith("amqp:link:transfer-limit-exceeded");
-        } finally {
-            broker.store("default").comeBack();
-        }
+        peer.write(ByteBuffer.allocate(first.length + second.length)
+                .put(first)
+                .put(second)
+                .array());
+
+        assertThat(peer.closeError()).startsWith("amqp:link:transfer-limit-exceeded");
     }
 
     @Test
@@ -167,5 +176,41 @@ final class LinkProtocolTest extends AmqpFixture {
     @Test
     void sendsHeartbeats() throws IOException {
         assertThat(socket().open(new Open().setIdleTimeout(100)).header()).isEqualTo("0000000802000000");
+    }
+
+    @Test
+    void aWindowReopenedThroughOneLinkServesTheOthers() throws IOException {
+        createQueue("empty", Map.of());
+        put("a");
+        RawPeer peer = socket().open(new Open())
+                .begin(0)
+                .send(RawPeer.consumerAttach("orders"))
+                .send(RawPeer.credit(1).setIncomingWindow(0));
+
+        peer.send(RawPeer.consumerAttach("empty").setName("other").setHandle(1))
+                .send(RawPeer.credit(1).setHandle(1));
+
+        assertThat(peer.expect(Transfer.class).getHandle()).isZero();
+    }
+
+    @Test
+    void anAcceptanceThatCrossesTheBrokersDetachFailsItsTransaction() throws IOException {
+        put("small", "x".repeat(2000));
+        RawPeer peer = peer();
+        peer.send(RawPeer.producerAttach("").setTarget(new Coordinator())).expect(Flow.class);
+        Binary id = ((Declared) peer.publish(RawPeer.encode(new AmqpValue<>(new Declare())))).getTxnId();
+        peer.send(RawPeer.consumerAttach("orders").setHandle(1).setMaxMessageSize(1000))
+                .send(RawPeer.credit(2).setHandle(1));
+        assertThat(peer.expect(Detach.class).getError().getCondition()).isEqualTo(LinkError.MESSAGE_SIZE_EXCEEDED);
+
+        peer.send(new Disposition()
+                .setRole(Role.RECEIVER)
+                .setFirst(0)
+                .setSettled(true)
+                .setState(new TransactionalState().setTxnId(id).setOutcome(Accepted.getInstance())));
+
+        assertThat(peer.publish(RawPeer.encode(new AmqpValue<>(new Discharge().setTxnId(id)))))
+                .isInstanceOf(Rejected.class);
+        awaitDepth("orders", 2);
     }
 }

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.amqp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.message.BodyKind;
@@ -28,6 +29,7 @@ import java.util.Random;
 import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.messaging.Accepted;
 import org.apache.qpid.protonj2.types.messaging.AmqpValue;
+import org.apache.qpid.protonj2.types.messaging.ApplicationProperties;
 import org.apache.qpid.protonj2.types.messaging.MessageAnnotations;
 import org.apache.qpid.protonj2.types.messaging.Rejected;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
@@ -235,5 +237,14 @@ final class MessageMappingTest extends AmqpFixture {
             }
         }
         assertThat(refused).isBetween(1, 4999);
+    }
+
+    @Test
+    void refusesMessagesThatWouldExpandInMemory() {
+        byte[] manySections = HEX.parseHex("005375a000".repeat(10_001));
+        byte[] hugeProperties = RawPeer.encode(new ApplicationProperties(Map.of("a", "x".repeat(1 << 20))));
+
+        assertThatThrownBy(() -> decode(manySections)).hasMessageContaining("10000 body sections");
+        assertThatThrownBy(() -> decode(hugeProperties)).hasMessageContaining("1 MiB");
     }
 }

@@ -140,7 +140,7 @@ final class RawPeer implements AutoCloseable {
         return write(frame(performative, message));
     }
 
-    private static byte[] frame(Object performative, byte[] message) {
+    static byte[] frame(Object performative, byte[] message) {
         byte[] body = encode(performative);
         int size = 8 + body.length + message.length;
         return ByteBuffer.allocate(size)

@@ -58,7 +58,10 @@ public final class AmqpDecoder {
     public static @Nullable Object bodyValue(byte[] encoded) {
         return parse(() -> {
                     Sections message = new Sections(encoded);
-                    return message.bodyValues().stream().findFirst().map(message::decode);
+                    return message.bodyValues().stream()
+                            .findFirst()
+                            .map(Sections::requireDecodable)
+                            .map(message::decode);
                 })
                 .orElse(null);
     }

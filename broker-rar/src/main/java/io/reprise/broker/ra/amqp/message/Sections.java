@@ -39,6 +39,11 @@ final class Sections {
             AmqpValue.class,
             Footer.class);
 
+    /** Decoded values take many times their encoded size, so everything but the body is limited. */
+    private static final int MAX_DECODED_BYTES = 1 << 20;
+
+    private static final int MAX_BODY_SECTIONS = 10_000;
+
     private final byte[] bytes;
     private final ProtonBuffer buffer;
     private final DecoderState state = DECODER.newDecoderState();
@@ -89,6 +94,7 @@ final class Sections {
         } else if (type == MessageAnnotations.class) {
             readAnnotations();
         } else {
+            buffer.setReadOffset(requireDecodable(skipValue()).start());
             Object value = section.readValue(buffer, state);
             if (value instanceof Header read) {
                 header = read;
@@ -109,11 +115,14 @@ final class Sections {
         if (bodyType != type || (type == Data.class && !isBinary(value) && !isNull(value))) {
             throw new DecodeException("invalid body section at byte " + start);
         }
+        if (bodyValues.size() == MAX_BODY_SECTIONS) {
+            throw new DecodeException("more than " + MAX_BODY_SECTIONS + " body sections");
+        }
         bodyValues.add(value);
     }
 
     private void readAnnotations() {
-        Span map = skipValue();
+        Span map = requireDecodable(skipValue());
         if (!isMap(map) && !isNull(map)) {
             throw new DecodeException("the message annotations are not a map");
         }
@@ -130,6 +139,13 @@ final class Sections {
                             new Span(items.get(i).start(), items.get(i + 1).end())));
         }
         buffer.setReadOffset(map.end());
+    }
+
+    static Span requireDecodable(Span section) {
+        if (section.length() > MAX_DECODED_BYTES) {
+            throw new DecodeException("the section at byte " + section.start() + " exceeds 1 MiB");
+        }
+        return section;
     }
 
     private Span skipValue() {
