@@ -43,9 +43,15 @@ test("imported queues are paged, searched and sorted in their own VPN", async ({
   const queues = Array.from({ length: 30 }, (_, index) => ({ queueName: `q${index + 10}`, ingressEnabled: true }));
   const replayLogs = [{ replayLogName: "log", ingressEnabled: true, maxSpoolUsage: 1 }];
   await ui.signIn("admin", "definitions");
-  await ui
-    .field("Document")
-    .fill(JSON.stringify({ definitionsVersion: 1, msgVpns: [{ msgVpnName: "shop", queues, replayLogs }] }));
+  const text = `\uFEFF${JSON.stringify({ definitionsVersion: 1, msgVpns: [{ msgVpnName: "shop", queues, replayLogs }] })}`;
+  const choose = (encoding) =>
+    ui
+      .field("File")
+      .setInputFiles({ name: `${encoding}.json`, mimeType: "application/json", buffer: Buffer.from(text, encoding) });
+  await choose("utf16le");
+  await ui.sees("utf16le.json is not UTF-8.");
+  await choose("utf8");
+  await expect(ui.field("Document")).not.toBeEmpty();
   await ui.button("Show plan").click();
   await expect(ui.dialog).toContainText("q39");
   await ui.inspect("plan");

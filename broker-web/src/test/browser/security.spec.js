@@ -1,5 +1,5 @@
 import { expect } from "@playwright/test";
-import { act, call, createQueue, monitor, publish, retain, ROOT } from "./broker.js";
+import { act, call, createQueue, monitor, password, publish, retain, ROOT } from "./broker.js";
 import { test } from "./console.js";
 
 test("a session needs the password, guards against CSRF and ends at sign-out", async ({ ui, page, context }) => {
@@ -27,6 +27,16 @@ test("a session needs the password, guards against CSRF and ends at sign-out", a
   await context.clearCookies();
   await ui.open("queues");
   await ui.sees("Your session has ended.");
+});
+
+test("the signed-in user takes precedence over a password that the browser has cached", async ({ request }) => {
+  const headers = { Authorization: `Basic ${btoa(`admin:${password("admin")}`)}`, "X-CSRF-Token": "none" };
+  const session = await request.post("session", {
+    headers,
+    data: { username: "client", password: password("client") },
+  });
+  expect(await session.json()).toMatchObject({ username: "client", roles: ["reprise-client"] });
+  expect((await request.get("../SEMP/v2/config/msgVpns", { headers })).status()).toBe(403);
 });
 
 for (const [user, offered, seesPayloads] of [

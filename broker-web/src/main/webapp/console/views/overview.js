@@ -39,7 +39,11 @@ export function Overview() {
         `${plural(dead, "message")} could not be delivered.`,
         linkButton("See why", link(["dead-letters"])),
       ),
-    whenLoaded(vpn, (data) => [totals(data), h(Traffic, { vpn: data })]),
+    whenLoaded(vpn, (data) =>
+      data.state === "ACTIVE"
+        ? [totals(data), h(Traffic, { vpn: data })]
+        : notice("bad", `This server does not serve the VPN now. Its state is ${data.state}.`),
+    ),
     h(
       Card,
       { title: "Largest backlogs", actions: h("a", { href: link(["queues"], { sort: "depth" }) }, "All queues") },

@@ -62,12 +62,25 @@ export function Definitions() {
   );
 }
 
+/**
+ * `File.text()` would silently replace the characters of another encoding.
+ * @param {File} file
+ */
+async function readUtf8(file) {
+  const content = await file.arrayBuffer();
+  try {
+    return new TextDecoder("utf-8", { fatal: true }).decode(content);
+  } catch {
+    throw new Error(`${file.name} is not UTF-8. Save it as UTF-8 and choose it again.`);
+  }
+}
+
 function Import() {
   const [text, setText] = useState("");
   /** @param {Event} event */
   function openFile(event) {
     const file = /** @type {HTMLInputElement} */ (event.currentTarget).files?.[0];
-    if (file) perform(() => file.text().then(setText));
+    if (file) perform(() => readUtf8(file).then(setText));
   }
   const loadCurrent = () => perform(async () => setText(await (await request("GET", ALL)).text()));
   /** @param {Row} values */

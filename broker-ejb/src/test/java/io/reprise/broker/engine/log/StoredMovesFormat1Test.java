@@ -10,6 +10,7 @@ import io.reprise.broker.engine.log.Effect.Quiesced;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.live.SubjectPosition;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,6 +44,15 @@ class StoredMovesFormat1Test {
 
         assertThat(HexFormat.of().formatHex(stored)).contains("28ac02010f03");
         assertThat(EntryCodec.decode(stored).effects()).isEqualTo(head.effects());
+    }
+
+    @Test
+    void writesTheExceptionAfterTheDeath() {
+        Alias alias =
+                new Alias(7, true, 2, "q", new Death(DeathReason.REDELIVERY, "q", 1, 5), new DeliveryFailure("E", "m"));
+        byte[] head = EntryCodec.encode(new EntryHead(8, 1, 0, 0, List.of(moved(8, true, alias)), List.of()));
+
+        assertThat(HexFormat.of().formatHex(head)).contains("0703020171" + "0001710105" + "0145016d");
     }
 
     private static EntryHead head() {
