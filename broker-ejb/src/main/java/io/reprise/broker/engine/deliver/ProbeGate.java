@@ -85,6 +85,7 @@ final class ProbeGate {
             endPause();
         }
         if (--openDeliveries == 0) {
+            endPauseIfIdle();
             wakeBlocked();
         }
     }
@@ -97,9 +98,7 @@ final class ProbeGate {
     void withdraw(RemoteLink link) {
         blocked.remove(link);
         if (candidates.remove(link) != null) {
-            if (probe == null && candidates.isEmpty()) {
-                endPause();
-            }
+            endPauseIfIdle();
             wakeBlocked();
         }
     }
@@ -114,6 +113,13 @@ final class ProbeGate {
         }
         mostStrikes = Math.max(mostStrikes, next.strikes());
         return pausedSinceMillis + (long) Math.min(MAX_PAUSE_MILLIS, 1_000 * Math.pow(2, Math.max(0, mostStrikes - 1)));
+    }
+
+    /** While anything is open the pause keeps running, or a client that polls with drains would restart it each time. */
+    private void endPauseIfIdle() {
+        if (openDeliveries == 0 && candidates.isEmpty()) {
+            endPause();
+        }
     }
 
     private void endPause() {

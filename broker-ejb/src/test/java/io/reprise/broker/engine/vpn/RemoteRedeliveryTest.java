@@ -188,6 +188,26 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     }
 
     @Test
+    void pollingDoesNotRestartThePause() {
+        publish("q", "held");
+        Link link = connect();
+        link.receiver.revokeCredit();
+        publish("q", "doubted");
+        crash(1);
+        run();
+
+        for (int poll = 0; poll < 4; poll++) {
+            assertThat(link.received()).containsExactly("held:1");
+            link.receiver.addCredit(1);
+            link.receiver.drain();
+            run();
+            advance(400);
+        }
+
+        assertThat(link.received()).containsExactly("held:1", "doubted:1?");
+    }
+
+    @Test
     void anUnfinishedTransactionCountsItsMessagesAndStrikesNoOther() {
         publish("q", "a", "b");
 
