@@ -56,8 +56,8 @@
     <version.msc>1.5.6.Final</version.msc>
     <!-- As in version.wildfly, where the subsystem is there. -->
     <version.microprofile.health>4.0.1</version.microprofile.health>
-    <!-- As resteasy-undertow has it. -->
-    <version.undertow>2.3.20.Final</version.undertow>
+    <!-- As in version.wildfly. -->
+    <version.undertow>2.3.23.Final</version.undertow>
     <version.parsson>1.1.7</version.parsson>
     <version.cloudevents>4.0.1</version.cloudevents>
     <!-- Checks -->

@@ -79,6 +79,7 @@ final class WebDeployment implements AutoCloseable {
                 .addHttpListener(0, "localhost")
                 // A task that is draining a refused body is not woken when its connection closes.
                 .setServerOption(UndertowOptions.SHUTDOWN_TIMEOUT, SHUTDOWN_MILLIS)
+                .setServerOption(UndertowOptions.MAX_ENTITY_SIZE, Long.MAX_VALUE)
                 .setByteBufferPool(BUFFERS)
                 .setHandler(paths)
                 .build();

@@ -5,6 +5,7 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.error.ErrorText;
 import io.reprise.broker.model.json.StrictJson;
 import io.reprise.broker.model.management.ReplayLogName;
 import io.reprise.broker.model.management.ReplayLogSettings;
@@ -55,7 +56,8 @@ public final class DefinitionsReader {
         } else if (!version.equals(Definitions.VERSION)) {
             root.problem(
                     ErrorCode.NOT_SUPPORTED,
-                    DefinitionNames.VERSION + " = " + version + "; allowed: " + Definitions.VERSION);
+                    DefinitionNames.VERSION + " = " + version + "; allowed: " + Definitions.VERSION
+                            + ErrorText.quotesHint(version, literal -> literal.equals(Definitions.VERSION)));
         }
         List<VpnDefinition> vpns = new ArrayList<>();
         for (DefinitionEntry entry : root.takeList(DefinitionNames.VPNS)) {

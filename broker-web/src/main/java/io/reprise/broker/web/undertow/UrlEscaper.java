@@ -30,14 +30,18 @@ record UrlEscaper(HttpHandler next) implements HttpHandler {
                     "malformed request: invalid UTF-8 in the URL's path; allowed: percent-encoded UTF-8, such as %C3%A4 for ä");
             return;
         }
+        boolean decoded = exchange.getConnection()
+                .getUndertowOptions()
+                .get(UndertowOptions.ALLOW_UNESCAPED_CHARACTERS_IN_URL, false);
         if (!exchange.isHostIncludedInRequestURI()) {
-            boolean decoded = exchange.getConnection()
-                    .getUndertowOptions()
-                    .get(UndertowOptions.ALLOW_UNESCAPED_CHARACTERS_IN_URL, false);
             exchange.setRequestURI(escape(path, decoded ? DECODED : ILLEGAL, StandardCharsets.UTF_8));
         }
         if (ILLEGAL.matcher(exchange.getQueryString()).find()) {
             exchange.setQueryString(escape(exchange.getQueryString(), ILLEGAL, StandardCharsets.ISO_8859_1));
+        }
+        if (decoded) {
+            // Servlets get this form, and Jakarta REST would decode it a second time.
+            exchange.setDecodedQueryString(exchange.getQueryString());
         }
         next.handleRequest(exchange);
     }

@@ -188,6 +188,7 @@ class OrdinaryInputTest {
     void explainsANumberInQuotes() {
         assertThat(List.of(
                         admin().json("PATCH", QUEUES + "/q", "{'maxBindCount':'5'}"),
+                        admin().json("PUT", "SEMP/v2/config/definitions", "{'definitionsVersion':'1'}"),
                         admin().json("PATCH", QUEUES + "/q", "{'egressEnabled':'true'}"),
                         admin().json("PUT", ACTION + "queues/q/startReplay", "{'ratePerSecond':'5'}"),
                         admin().json("POST", SEND + "QUEUE/q/consumers", "{'prefetch':'5'}")))
