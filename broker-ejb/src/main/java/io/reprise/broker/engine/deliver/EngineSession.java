@@ -9,6 +9,7 @@ import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * what it holds in flight is guarded by the {@link DispatchMonitor}.
  */
 final class EngineSession implements DeliverySession {
-    private static final System.Logger LOG = System.getLogger(EngineSession.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(EngineSession.class);
     private static final long NOTHING = -1;
 
     private final EndpointDispatch dispatch;

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.store;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import java.lang.management.ManagementFactory;
 import javax.management.JMException;
 import javax.management.MBeanServer;
@@ -13,7 +14,7 @@ import javax.management.ObjectName;
  * @param assumed whether the server did not report it. WildFly does so only after it has booted, and only with the JMX subsystem
  */
 public record PoolSize(int connections, boolean assumed) {
-    private static final System.Logger LOG = System.getLogger(PoolSize.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(PoolSize.class);
     private static final String PROPERTY = "reprise.db.connections";
     private static final String DATASOURCE = "jboss.as:subsystem=datasources,data-source=RepriseDS";
     private static final int MINIMUM = 4;

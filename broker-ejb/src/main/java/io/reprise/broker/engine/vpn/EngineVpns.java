@@ -8,6 +8,7 @@ import io.reprise.broker.engine.store.VpnCatalog;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.management.Events;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * The VPNs of a broker, each with a life, figures and alarms of its own: what happens to one is nothing to the others. Thread-safe.
  */
 final class EngineVpns {
-    private static final System.Logger LOG = System.getLogger(EngineVpns.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(EngineVpns.class);
     private static final Duration LEAST_STOP = Duration.ofSeconds(1);
 
     private final ConcurrentSkipListMap<String, Served> vpns = new ConcurrentSkipListMap<>();

@@ -2,6 +2,7 @@ package io.reprise.broker.model.consumer;
 
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.FlowEnd;
+import io.reprise.broker.model.logging.SafeLogger;
 import java.time.Duration;
 
 /** The callbacks of a {@link Receiver}. They run on its executor or in {@link Receiver#requestOne}, one at a time and in order, with no broker lock held. */
@@ -26,6 +27,6 @@ public interface DeliveryHandler {
 
     /** A message could not be delivered, usually because the database is unavailable. The receiver retries after a second. */
     default void onError(RuntimeException cause) {
-        System.getLogger(getClass().getName()).log(System.Logger.Level.WARNING, "Delivery will be retried: " + cause);
+        SafeLogger.of(getClass().getName()).log(System.Logger.Level.WARNING, "Delivery will be retried: " + cause);
     }
 }

@@ -1,5 +1,6 @@
 package io.reprise.broker.model.vpn;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -18,7 +19,7 @@ public final class ThreadPools implements AutoCloseable {
     /** The size of a pool whose tasks may wait for the database. */
     public static final int WORKERS = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
 
-    private static final System.Logger LOG = System.getLogger(ThreadPools.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(ThreadPools.class);
 
     private final ThreadFactory factory;
     private final List<ExecutorService> pools = new CopyOnWriteArrayList<>();

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.jms.ClientMessageContext;
 import io.reprise.broker.ra.jms.DeserializationAllowList;
 import io.reprise.broker.ra.jms.message.InboundMessages;
@@ -11,7 +12,7 @@ import java.lang.System.Logger.Level;
 
 /** One session's deliveries: made a message, handed to the bean, settled. One thread at a time. */
 final class Presenter {
-    private static final Logger LOG = System.getLogger(Presenter.class.getName());
+    private static final Logger LOG = SafeLogger.of(Presenter.class);
 
     private final Receiver receiver;
     private final BeanEndpoint endpoint;

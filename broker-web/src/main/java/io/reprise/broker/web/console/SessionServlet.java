@@ -2,6 +2,7 @@ package io.reprise.broker.web.console;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.web.json.JsonText;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
@@ -17,7 +18,7 @@ public final class SessionServlet extends HttpServlet {
     static final String PATH = "/console/session";
 
     private static final long serialVersionUID = 1L;
-    private static final System.Logger AUDIT = System.getLogger("io.reprise.broker.audit");
+    private static final System.Logger AUDIT = SafeLogger.of("io.reprise.broker.audit");
 
     private final transient InstantSource clock;
 

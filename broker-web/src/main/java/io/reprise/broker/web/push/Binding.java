@@ -8,6 +8,7 @@ import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.PushFigures;
 import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.push.QueueBindingAttributes;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * posted any more. One thread at a time, but {@link #end}, which any thread may call.
  */
 final class Binding implements DeliveryHandler {
-    private static final System.Logger LOG = System.getLogger(Binding.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(Binding.class);
 
     private final ObjectView view;
     private final String clientName;

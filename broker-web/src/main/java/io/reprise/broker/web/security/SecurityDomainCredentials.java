@@ -3,6 +3,7 @@ package io.reprise.broker.web.security;
 import io.reprise.broker.model.access.CredentialCheck;
 import io.reprise.broker.model.access.Credentials;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.web.broker.JndiBrokerSource;
 import io.reprise.broker.web.broker.WebThreads;
 import jakarta.servlet.ServletContextEvent;
@@ -16,7 +17,7 @@ import org.wildfly.security.auth.server.SecurityDomain;
  * same domain that HTTP's users are of. Named in {@code web.xml}.
  */
 public final class SecurityDomainCredentials implements ServletContextListener {
-    private static final System.Logger LOG = System.getLogger(SecurityDomainCredentials.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(SecurityDomainCredentials.class);
     private static final long RETRY_MILLIS = 200;
 
     private volatile boolean stopped;
