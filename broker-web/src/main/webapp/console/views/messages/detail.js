@@ -16,6 +16,7 @@ const REASONS = {
   overflow: "Queue full",
   admin: "Moved by an operator",
   rejected: "Rejected",
+  "consumer-lost": "Consumer crashed",
 };
 
 /** @param {Row} message */
