@@ -23,9 +23,14 @@ record OriginGuard(AllowedOrigins allowed, HttpHandler next) implements HttpHand
     @Override
     public void handleRequest(HttpServerExchange exchange) throws Exception {
         String origin = exchange.getRequestHeaders().getFirst(Headers.ORIGIN);
+        boolean foreign = origin != null && !isSameOrigin(exchange, AllowedOrigins.normalize(origin));
+        if (foreign) {
+            // A page on another port or subdomain is same-site, so the browser sends the console's session cookie.
+            exchange.getRequestHeaders().remove(Headers.COOKIE);
+        }
         if (origin != null && allowed.contains(origin)) {
             serveWithCors(exchange, origin);
-        } else if (origin == null || isSameOrigin(exchange, AllowedOrigins.normalize(origin))) {
+        } else if (!foreign) {
             next.handleRequest(exchange);
         } else {
             Refusals.send(

@@ -6,10 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpCalls;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.settings.AllowedOrigins;
 import io.reprise.broker.web.settings.WebSettings;
+import io.undertow.server.HttpServerExchange;
+import io.undertow.util.Headers;
+import io.undertow.util.HttpString;
+import io.undertow.util.Methods;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.net.http.HttpRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -111,5 +117,23 @@ class OriginGuardTest {
     @ValueSource(strings = {"*", "null", "shop.example", "https://*.example", "https://shop.example/app"})
     void refusesAListEntryThatIsNotAnOrigin(String entry) {
         assertThatThrownBy(() -> WebSettings.read(Map.of(PROPERTY, entry))).hasMessageContainingAll(PROPERTY, entry);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"same-site, false", "same-origin, true"})
+    void aListedOriginCannotUseTheConsoleSession(String site, boolean keepsCookie) throws Exception {
+        HttpServerExchange exchange = new HttpServerExchange(null).setRequestMethod(Methods.GET);
+        exchange.getRequestHeaders()
+                .put(Headers.ORIGIN, SHOP)
+                .put(Headers.COOKIE, "REPRISE_SESSION=1")
+                .put(new HttpString("Sec-Fetch-Site"), site);
+        List<Boolean> passed = new ArrayList<>();
+
+        new OriginGuard(
+                        AllowedOrigins.parse(SHOP),
+                        next -> passed.add(next.getRequestHeaders().contains(Headers.COOKIE)))
+                .handleRequest(exchange);
+
+        assertThat(passed).containsExactly(keepsCookie);
     }
 }
