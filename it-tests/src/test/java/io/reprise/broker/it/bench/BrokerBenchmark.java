@@ -36,7 +36,8 @@ public final class BrokerBenchmark {
     public static void main(String[] arguments) throws Exception {
         TALKATIVE.forEach(logger -> logger.setLevel(Level.WARNING));
         BenchOptions options = BenchOptions.fromSystem();
-        Report report = new Report();
+        MqttBenchmark.run(options, FOLDER);
+        Report report = new Report("Artemis");
         if (options.wants(StreamBenchmark.ROW)) {
             StreamBenchmark.run(options, FOLDER, report);
         }
@@ -46,7 +47,7 @@ public final class BrokerBenchmark {
         }
         if (options.rows().isEmpty()
                 || !options.rows().stream()
-                        .allMatch(row -> row.startsWith("live") || row.startsWith("amqp") || row.startsWith("idle"))) {
+                        .allMatch(row -> row.matches("(live|amqp|mqtt|idle).*"))) {
             try (BenchServer server = BenchServer.start(FOLDER, options)) {
                 new BrokerBenchmark(options, server, report).run();
             }

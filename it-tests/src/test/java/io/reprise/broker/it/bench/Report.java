@@ -13,18 +13,28 @@ import java.util.Map;
 /** All figures of a run: a table for people, {@code summary.json} for programs. One thread. */
 final class Report {
     private final Map<String, Row> rows = new LinkedHashMap<>();
+    private final String otherName;
 
-    /** A line of it. Without Artemis it is a limit: the database's own, or the server's. */
-    private record Row(String name, String unit, Series reprise, Series artemis) {
-        /** How many times Artemis's figure Reprise's is; of a time, the smaller the better. */
+    /** @param otherName the broker that Reprise is compared with */
+    Report(String otherName) {
+        this.otherName = otherName;
+    }
+
+    /** A line of it. Without another broker it is a limit: the database's own, or the server's. */
+    private record Row(String name, String unit, Series reprise, Series other) {
+        /** How many times the other broker's figure Reprise's is; of a time, the smaller the better. */
         double ratio() {
-            return reprise.isEmpty() || artemis.isEmpty() ? Double.NaN : reprise.median() / artemis.median();
+            return reprise.isEmpty() || other.isEmpty() ? Double.NaN : reprise.median() / other.median();
         }
     }
 
     void add(String name, String unit, Peer peer, double value) {
+        add(name, unit, peer == Peer.REPRISE, value);
+    }
+
+    void add(String name, String unit, boolean ofReprise, double value) {
         Row row = rows.computeIfAbsent(name, none -> new Row(name, unit, new Series(), new Series()));
-        (peer == Peer.REPRISE ? row.reprise() : row.artemis()).add(value);
+        (ofReprise ? row.reprise() : row.other()).add(value);
     }
 
     boolean isEmpty() {
@@ -32,7 +42,7 @@ final class Report {
     }
 
     void print(PrintStream out) {
-        out.printf("%n%-20s %-10s %26s %26s %6s%n", "median (least–most)", "", "Reprise", "Artemis", "ratio");
+        out.printf("%n%-20s %-10s %26s %26s %6s%n", "median (least–most)", "", "Reprise", otherName, "ratio");
         for (Row row : rows.values()) {
             out.printf(
                     Locale.ROOT,
@@ -40,7 +50,7 @@ final class Report {
                     row.name(),
                     row.unit(),
                     text(row.reprise()),
-                    text(row.artemis()),
+                    text(row.other()),
                     Double.isNaN(row.ratio()) ? "" : String.format(Locale.ROOT, "%.2f", row.ratio()));
         }
     }
@@ -50,11 +60,12 @@ final class Report {
         for (Row row : rows.values()) {
             lines.add(String.format(
                     Locale.ROOT,
-                    "  {\"row\": \"%s\", \"unit\": \"%s\", \"reprise\": %s, \"artemis\": %s, \"ratio\": %s}",
+                    "  {\"row\": \"%s\", \"unit\": \"%s\", \"reprise\": %s, \"%s\": %s, \"ratio\": %s}",
                     row.name(),
                     row.unit(),
                     number(row.reprise().isEmpty() ? Double.NaN : row.reprise().median()),
-                    number(row.artemis().isEmpty() ? Double.NaN : row.artemis().median()),
+                    otherName.toLowerCase(Locale.ROOT),
+                    number(row.other().isEmpty() ? Double.NaN : row.other().median()),
                     number(row.ratio())));
         }
         Files.createDirectories(file.toAbsolutePath().getParent());

@@ -1,0 +1,159 @@
+package io.reprise.broker.it.bench;
+
+import static io.reprise.broker.model.testing.MqttPeer.CLEAN;
+import static io.reprise.broker.model.testing.MqttPeer.PERSISTENT;
+import static io.reprise.broker.model.testing.MqttPeer.PUBACK;
+
+import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.server.ApplicationUser;
+import io.reprise.broker.it.server.ServerSettings;
+import io.reprise.broker.it.server.WildFlyServer;
+import io.reprise.broker.it.suite.BrokerEar;
+import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.wire.Listeners;
+import io.reprise.broker.model.testing.MqttPeer;
+import io.reprise.broker.model.testing.MqttPeer.Packet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** QoS 1 from publishers to persistent sessions, over the EAR and, if it is installed, over RabbitMQ. */
+final class MqttBenchmark {
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final ApplicationUser USER =
+            ApplicationUser.withGeneratedPassword("bench", "reprise-client", "reprise-monitor");
+    private static final String PAYLOAD = "x".repeat(1024);
+    private static final List<Row> ROWS = List.of(
+            new Row("mqtt-window", 4, 100),
+            new Row("mqtt-64", 64, 1),
+            new Row("mqtt-16", 16, 1),
+            new Row("mqtt-1", 1, 1));
+
+    /** @param window how many messages each publisher sends before it waits */
+    private record Row(String name, int pairs, int window) {}
+
+    private record Target(String name, int port) {}
+
+    private MqttBenchmark() {}
+
+    static void run(BenchOptions options, Path folder) throws Exception {
+        if (ROWS.stream().noneMatch(row -> options.wants(row.name()))) {
+            return;
+        }
+        try (EmbeddedMariaDb database =
+                        EmbeddedMariaDb.start(options.database(Files.createTempDirectory("reprise-bench")));
+                WildFlyServer server = WildFlyServer.create(ServerSettings.in(folder.resolve("mqtt-server"))
+                        .withDatabase(database)
+                        .withJavaOptions("-Xms2g", "-Xmx2g")
+                        .withProperties(BenchOptions.engineKeys())
+                        .withProperties(Listeners.onFreePort("mqtt"))
+                        .withUser(USER));
+                RabbitServer classic = new RabbitServer();
+                RabbitServer quorum = new RabbitServer()) {
+            server.start();
+            server.management().deploy(BrokerEar.file());
+            RepriseClient client = new RepriseClient(server.httpUri(), USER.name(), USER.password());
+            client.awaitReady(LIMIT);
+            List<Target> targets = new ArrayList<>(List.of(
+                    new Target("Reprise", client.awaitListener("mqtt", LIMIT).getPort())));
+            if (RabbitServer.isInstalled()) {
+                targets.add(new Target("classic", classic.start(folder, "classic", USER)));
+                targets.add(new Target("quorum", quorum.start(folder, "quorum", USER)));
+            } else {
+                System.out.println("rabbitmq-server is not on the PATH; measuring MQTT on Reprise alone");
+            }
+            Report report = compare(targets, options);
+            report.print(System.out);
+            report.write(folder.resolve("mqtt.json"));
+        }
+    }
+
+    /** Round 0 is the warm-up. The brokers take turns going first. */
+    private static Report compare(List<Target> targets, BenchOptions options) throws Exception {
+        Report report = new Report("RabbitMQ");
+        for (int round = 0; round <= options.rounds(); round++) {
+            for (Row row :
+                    ROWS.stream().filter(each -> options.wants(each.name())).toList()) {
+                for (Target target : targets) {
+                    double rate = measure(
+                            target, row, options.warmUp(), options.window().multipliedBy(round == 0 ? 2 : 1));
+                    System.out.printf("round %d  %-18s %-8s %9.0f/s%n", round, row.name(), target.name(), rate);
+                    if (round > 0) {
+                        boolean ours = target.name().equals("Reprise");
+                        for (String queueType : ours ? List.of("classic", "quorum") : List.of(target.name())) {
+                            report.add(row.name() + "-" + queueType, "messages/s", ours, rate);
+                        }
+                    }
+                }
+            }
+            Collections.reverse(targets);
+        }
+        return report;
+    }
+
+    private static double measure(Target target, Row row, Duration warmUp, Duration window) throws Exception {
+        Queue<Pair> pairs = new ConcurrentLinkedQueue<>();
+        for (int i = 0; i < row.pairs(); i++) {
+            Pair pair = new Pair(
+                    connect(target, "pub-" + i, ""),
+                    connect(target, "sub-" + i, PERSISTENT),
+                    "bench/" + i,
+                    row.window());
+            require(pair.subscriber().subscribe(pair.topic(), 1), "SUBACK 01");
+            pairs.add(pair);
+        }
+        return new Load(row.pairs(), Window.after(warmUp, window))
+                .run(Thread::new, pairs::remove)
+                .perSecond();
+    }
+
+    private static MqttPeer connect(Target target, String clientId, String properties) throws IOException {
+        MqttPeer peer = new MqttPeer(target.port(), 5);
+        require(peer.connect(clientId, USER.name(), USER.password(), CLEAN, properties, ""), "CONNACK 0000");
+        return peer;
+    }
+
+    private static void require(Packet packet, String expected) {
+        if (!packet.toString().equals(expected) && !packet.toString().equals(expected + " 00")) {
+            throw new IllegalStateException("Expected " + expected + ", got " + packet);
+        }
+    }
+
+    /** A message counts once the broker has acknowledged it and the subscriber has received and acknowledged it. */
+    private record Pair(MqttPeer publisher, MqttPeer subscriber, String topic, int window) implements Load.Step {
+        @Override
+        public int run() throws IOException {
+            for (int id = 1; id <= window; id++) {
+                publisher.startPublish(topic, 1, 0, id, "", PAYLOAD);
+            }
+            publisher.flush();
+            for (int i = 0; i < window; i++) {
+                Packet message = subscriber.read();
+                if (message.qos() != 1 || message.rest().length != PAYLOAD.length()) {
+                    throw new IllegalStateException("Unexpected " + message);
+                }
+                subscriber.acknowledge(PUBACK, message.id());
+            }
+            subscriber.flush();
+            for (int i = 0; i < window; i++) {
+                require(publisher.read(), "PUBACK");
+            }
+            return window;
+        }
+
+        @Override
+        public void close() throws IOException {
+            try (publisher;
+                    subscriber) {
+                publisher.disconnect();
+                subscriber.disconnect();
+            }
+        }
+    }
+}
