@@ -97,8 +97,9 @@ final class ClientSocket {
         return unfinished >= wire.context().settings().maxUnconfirmed() || unfinishedBytes >= MAX_UNFINISHED_BYTES;
     }
 
-    private void updateReading() {
-        wire.pauseReading(inputEnded || isBehind());
+    /** Reading also pauses from CONNECT to CONNACK, so that the keep-alive time starts then. Event loop. */
+    void updateReading() {
+        wire.pauseReading(!accepted || inputEnded || isBehind());
     }
 
     private void schedule() {

@@ -21,6 +21,7 @@ record ConnectRequest(
         boolean assignedId,
         boolean cleanStart,
         long expirySeconds,
+        int keepAliveSeconds,
         int receiveMaximum,
         @Nullable Will will) {
     private static final int DEFAULT_RECEIVE_MAXIMUM = 65_535;
@@ -52,6 +53,7 @@ record ConnectRequest(
                 given.isEmpty(),
                 clean,
                 properties.number(SESSION_EXPIRY_INTERVAL, version5 || clean ? 0 : Long.MAX_VALUE),
+                connect.variableHeader().keepAliveTimeSeconds(),
                 (int) properties.number(RECEIVE_MAXIMUM, DEFAULT_RECEIVE_MAXIMUM),
                 connect.variableHeader().isWillFlag() ? Will.of(connect, clientId) : null);
     }

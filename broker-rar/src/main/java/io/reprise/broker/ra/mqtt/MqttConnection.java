@@ -86,13 +86,14 @@ final class MqttConnection extends SimpleChannelInboundHandler<MqttMessage> impl
         Packets replies = Packets.of(connect, framer.isVersion5());
         packets = replies;
         ConnectRequest request = ConnectRequest.of(connect, replies.version5());
+        socket.updateReading();
         byte[] password = connect.payload().passwordInBytes();
         wire.login(
                 connect.payload().userName(),
                 password == null ? null : new String(password, UTF_8),
                 admitted -> {
-                    wire.idleTimeout(
-                            Duration.ofMillis(1500L * connect.variableHeader().keepAliveTimeSeconds()));
+                    wire.idleTimeout(Duration.ofMillis(1500L
+                            * replies.keepAliveSeconds(request, wire.context().settings())));
                     Client connected =
                             new Client(request, admitted.identity(), wire.opened(request.clientId()), socket, replies);
                     client = connected;

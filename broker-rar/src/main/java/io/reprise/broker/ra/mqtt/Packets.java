@@ -57,6 +57,13 @@ record Packets(boolean version5, long maxPacketBytes, int maxAliases, boolean wa
         return Math.min(settings.maxUnconfirmed(), MAX_PACKET_ID);
     }
 
+    /** Only version 5 lets the broker shorten it [MQTT-3.2.2-21]. */
+    int keepAliveSeconds(ConnectRequest request, WireSettings settings) {
+        int wanted = request.keepAliveSeconds();
+        int limit = (int) settings.maxKeepAlive().toSeconds();
+        return version5 && limit > 0 && (wanted == 0 || wanted > limit) ? limit : wanted;
+    }
+
     MqttMessage accepted(ConnectRequest request, boolean sessionPresent, long expirySeconds, WireSettings settings) {
         MqttProperties properties = new MqttProperties();
         properties.add(new IntegerProperty(RECEIVE_MAXIMUM, receiveMaximum(settings)));
@@ -67,6 +74,10 @@ record Packets(boolean version5, long maxPacketBytes, int maxAliases, boolean wa
         }
         if (expirySeconds != request.expirySeconds()) {
             properties.add(new IntegerProperty(SESSION_EXPIRY_INTERVAL, (int) expirySeconds));
+        }
+        int keepAlive = keepAliveSeconds(request, settings);
+        if (keepAlive != request.keepAliveSeconds()) {
+            properties.add(new IntegerProperty(MqttProperties.SERVER_KEEP_ALIVE, keepAlive));
         }
         return connAck(0, sessionPresent, properties);
     }

@@ -65,6 +65,13 @@ final class WireKeys {
             number("amqp.maxFrameSize", 1, 16_384, "KiB", 64, "Size of an AMQP frame.");
     static final Attribute<Long> SESSION_QUEUE_SIZE =
             number("mqtt.sessionQueueSize", 1, 1_000_000, "MB", 100, "Quota of a new MQTT session queue.");
+    static final Attribute<Long> MAX_KEEP_ALIVE = number(
+            "mqtt.maxKeepAlive",
+            0,
+            65_535,
+            "s",
+            0,
+            "Keep-alive imposed on MQTT 5 clients that ask for a longer one or none. 0 imposes none.");
     static final Attribute<Long> SESSION_EXPIRY = number(
             "mqtt.sessionExpiry",
             1,

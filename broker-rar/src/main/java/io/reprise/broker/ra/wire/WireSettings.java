@@ -121,6 +121,10 @@ public final class WireSettings {
         return Duration.ofSeconds(values.get(WireKeys.SESSION_EXPIRY));
     }
 
+    public Duration maxKeepAlive() {
+        return Duration.ofSeconds(values.get(WireKeys.MAX_KEEP_ALIVE));
+    }
+
     private int number(Attribute<Long> key) {
         return Math.toIntExact(values.get(key));
     }

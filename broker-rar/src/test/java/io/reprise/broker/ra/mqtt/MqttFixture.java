@@ -50,6 +50,8 @@ abstract class MqttFixture {
                 "true",
                 "reprise.wire.mqtt.port",
                 "0",
+                "reprise.wire.mqtt.maxKeepAlive",
+                "600",
                 "reprise.wire.maxLinks",
                 "4",
                 "reprise.wire.maxEndpointsPerUser",

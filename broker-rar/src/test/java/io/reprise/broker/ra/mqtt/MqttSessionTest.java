@@ -92,6 +92,47 @@ class MqttSessionTest extends MqttFixture {
     }
 
     @Test
+    void eachQos2ReplyWaitsForItsCommit() throws IOException {
+        MqttPeer peer = persistent("a");
+        peer.subscribe("t", 2);
+
+        peer.startPublish("t", 2, 0, 1, "", "x");
+        assertWaitsForTheDatabase(peer, "PUBREC");
+        int id = peer.read().id();
+        assertThat(engine.administration().sessionRecords().of("a")).containsKeys("in/1", "out/" + id);
+        peer.acknowledge(PUBREL, 1);
+        assertWaitsForTheDatabase(peer, "PUBCOMP");
+        peer.acknowledge(PUBREC, id);
+        assertWaitsForTheDatabase(peer, "PUBREL");
+    }
+
+    /** Sends the peer's buffered packet while nothing can be stored; a later ping must overtake the reply. */
+    private void assertWaitsForTheDatabase(MqttPeer peer, String reply) throws IOException {
+        engine.store(VPN).goAway();
+        peer.send(0xC0, "");
+        Packet first = peer.reply();
+        engine.store(VPN).comeBack();
+        assertThat(first).hasToString("PINGRESP");
+        assertThat(peer.reply()).hasToString(reply);
+    }
+
+    @Test
+    void aSessionResumesAfterItsVpnWasReopened() throws IOException {
+        MqttPeer peer = persistent("a");
+        peer.subscribe("t", 1);
+        peer.publish("t", 1, "x");
+        int id = peer.read().id();
+
+        engine.reopen(VPN);
+
+        assertThat(peer.read().type()).isEqualTo("DISCONNECT");
+        assertThat(persistent("a").read())
+                .hasToString("t q1 dup x")
+                .extracting(Packet::id)
+                .isEqualTo(id);
+    }
+
+    @Test
     void releasesThePacketIdOfAPurgedMessage() throws IOException {
         MqttPeer peer = persistent("a");
         peer.subscribe("t", 2);
@@ -120,11 +161,14 @@ class MqttSessionTest extends MqttFixture {
     }
 
     @Test
-    void reportsTheAssignedIdAndTheLimitedExpiry() throws IOException {
+    void reportsTheAssignedIdAndTheLimitedIntervals() throws IOException {
         Packet accepted = open(5).connect("", "ann", "secret", 0, "11 ffffffff", "");
 
         assertThat(accepted.properties())
-                .contains("1100093a80", "12" + text(sessions().list(VPN).get(0).clientId()));
+                .contains(
+                        "1100093a80",
+                        "130258",
+                        "12" + text(sessions().list(VPN).get(0).clientId()));
     }
 
     @Test

@@ -189,4 +189,26 @@ class MqttSyntaxTest extends MqttFixture {
 
         assertThat(peer.receive(2)).containsExactly("CONNACK 0000", "DISCONNECT 8d");
     }
+
+    @Test
+    void noChangedByteCausesAnInternalErrorOrAHang() throws IOException {
+        Map<Integer, String> valid = Map.of(
+                0x32,
+                "0003612f62" + "0001" + "14" + "0101" + "08000172" + "09000163" + "230001" + "2600016b000176" + "78",
+                0x82,
+                "0001" + "020b01" + "0003612f23" + "0c");
+        for (Map.Entry<Integer, String> packet : valid.entrySet()) {
+            for (int at = 0; at < packet.getValue().length(); at += 2) {
+                for (String value : List.of("00", "02", "ff")) {
+                    String changed = new StringBuilder(packet.getValue())
+                            .replace(at, at + 2, value)
+                            .toString();
+                    try (MqttPeer peer = clean("a")) {
+                        peer.send(packet.getKey(), changed);
+                        assertThat(peer.read().toString()).as(changed).matches("(PUBACK|SUBACK|DISCONNECT (?!80)).*");
+                    }
+                }
+            }
+        }
+    }
 }
