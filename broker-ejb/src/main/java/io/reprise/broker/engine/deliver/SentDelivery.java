@@ -58,4 +58,9 @@ record SentDelivery(EngineDelivery delivery, Message message) implements Deliver
     public void recordFailure(DeliveryFailure failure) {
         delivery.recordFailure(failure);
     }
+
+    @Override
+    public Delivery withoutContent() {
+        return delivery;
+    }
 }

@@ -99,11 +99,10 @@ final class LiveOperations implements LiveStore {
         return core.counters().promotionDiscards.sum();
     }
 
-    /** A matching id without an endpoint is the replay log. */
     private boolean isAttracted(Message direct) {
         for (long id : core.routing().match(direct.topic()).toArray()) {
             EndpointConfig endpoint = core.directory().byId(id);
-            if (endpoint == null || endpoint.takesDirect()) {
+            if (endpoint != null && endpoint.takesDirect()) {
                 return true;
             }
         }

@@ -18,9 +18,13 @@ public interface Delivery extends StoredMessage {
     /** Reports what the consumer threw, before the delivery is settled. Does nothing for a message that is on no endpoint. */
     default void recordFailure(DeliveryFailure failure) {}
 
-
     /** Which of its endpoint's replays made this copy, counted from 1; 0 for a message that was not replayed. */
     default int replay() {
         return 0;
+    }
+
+    /** The same delivery for settling it later, without keeping its message in memory. Its {@link #message} may throw. */
+    default Delivery withoutContent() {
+        return this;
     }
 }

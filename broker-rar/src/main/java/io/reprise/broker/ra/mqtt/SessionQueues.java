@@ -29,6 +29,9 @@ import java.util.stream.Stream;
 final class SessionQueues {
     private static final int HASH_BYTES = 16;
 
+    /** Keeps a slow member of a group from taking the whole backlog. */
+    private static final long MEMBER_WINDOW = 100;
+
     private final WireContext context;
 
     /** Keeps a group's last member from deleting the queue while another client joins. */
@@ -83,7 +86,10 @@ final class SessionQueues {
                 create(
                         client,
                         name,
-                        settings().shared().with(EndpointAttributes.PERMISSION, Permission.CONSUME),
+                        settings()
+                                .shared()
+                                .with(EndpointAttributes.PERMISSION, Permission.CONSUME)
+                                .with(EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, MEMBER_WINDOW),
                         shared.filter().filters());
             }
         }

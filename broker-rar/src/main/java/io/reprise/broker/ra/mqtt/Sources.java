@@ -50,6 +50,10 @@ final class Sources {
             return source.filter.equals(OWN);
         }
 
+        Taken withoutContent() {
+            return new Taken(source, delivery.withoutContent());
+        }
+
         String sharedFilter() {
             return source.filter;
         }

@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Transmitter {
     private static final int MAX_IN_FLIGHT = 1024;
-    private static final long MAX_IN_FLIGHT_BYTES = 16 << 20;
     private static final long MAX_WAITING_BYTES = 1 << 20;
 
     private final SessionContext context;
@@ -35,7 +34,6 @@ final class Transmitter {
     private WorkUnit unit = new WorkUnit();
     private List<Runnable> afterCommit = new ArrayList<>(0);
     private long sequence;
-    private long inFlightBytes;
     private long waitingBytes;
 
     Transmitter(SessionContext context, Consumer<MqttException> close) {
@@ -69,7 +67,6 @@ final class Transmitter {
     boolean hasRoom() {
         return flights.size() - interrupted.size()
                         < Math.min(MAX_IN_FLIGHT, client.request().receiveMaximum())
-                && inFlightBytes < MAX_IN_FLIGHT_BYTES
                 && isWritable();
     }
 
@@ -132,10 +129,9 @@ final class Transmitter {
         Flight flight = resumed == null ? allocate(publish.qos(), message) : resumed;
         interrupted.remove(flight);
         flight.state = Flight.State.PUBLISHED;
-        flight.delivery = taken;
         boolean duplicate = resumed != null;
         if (taken != null) {
-            inFlightBytes += publish.message().sizeBytes();
+            flight.delivery = taken.withoutContent();
             if (flight.qos == 2) {
                 taken.exempt();
             } else {
@@ -201,7 +197,6 @@ final class Transmitter {
         Sources.Taken taken = flight.delivery;
         if (taken != null) {
             taken.acknowledge(unit);
-            inFlightBytes -= taken.delivery().message().sizeBytes();
             flight.delivery = null;
         }
     }
