@@ -55,7 +55,8 @@ final class DeadLetters {
             return false;
         }
         EndpointConfig target = target(on);
-        if (isDeleted(on, target, slot)) {
+        // An expired copy for an MQTT subscriber is deleted [MQTT-3.3.2-5].
+        if (isDeleted(on, target, slot) || (reason == DeathReason.TTL && EndpointName.isMqtt(on.name()))) {
             if (reason == DeathReason.ADMIN) {
                 return false;
             }

@@ -5,6 +5,7 @@ import static io.reprise.broker.model.testing.MqttPeer.PERSISTENT;
 import static io.reprise.broker.model.testing.MqttPeer.RETAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.testing.MqttPeer;
 import io.reprise.broker.model.testing.MqttPeer.Packet;
 import java.io.IOException;
@@ -118,6 +119,10 @@ class MqttRetainedTest extends MqttFixture {
         peer.publish("long", 1, RETAIN, "02 00000100", "x");
         peer.publish("brief", 1, RETAIN, "02 00000001", "x");
         eventually(() -> queueOf("a").spooledMsgCount() == 1);
+        assertThat(engine.administration()
+                        .endpointStatistics(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE")
+                        .spooledMsgCount())
+                .isZero();
 
         peer.subscribe("+", 1);
 
