@@ -127,7 +127,9 @@ final class LiveState {
         if (content != null && !receivers.isEmpty()) {
             counters.demoted.increment();
             Update update = new Update(++lastOrder, slot.topic(), content, slot.subject(), slot.msgId());
-            subscriptions.forEach(receivers, entry.isFarBehind() ? this::endSlow : stream -> offer(stream, update));
+            subscriptions.forEach(
+                    receivers,
+                    entry.isFarBehind() ? stream -> offerLate(stream, update) : stream -> offer(stream, update));
         }
     }
 
@@ -254,7 +256,12 @@ final class LiveState {
         }
     }
 
-    private void endSlow(Subscriber stream) {
+    /** A tap drops messages instead of ending, and may not even want this one. */
+    private void offerLate(Subscriber stream, Update update) {
+        if (stream instanceof Tap) {
+            offer(stream, update);
+            return;
+        }
         counters.slowEnded.increment();
         end(stream, "did not keep up: the shared buffer of live subscribers is full of guaranteed messages");
     }

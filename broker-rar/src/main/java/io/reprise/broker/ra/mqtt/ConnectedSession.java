@@ -74,14 +74,19 @@ final class ConnectedSession {
 
     /** Whether a packet must wait for the outcomes of earlier publishes. */
     boolean mustWait(MqttMessage packet) {
+        MqttMessageType type = packet.fixedHeader().messageType();
         return isPublishing()
-                && switch (packet.fixedHeader().messageType()) {
-                    case SUBSCRIBE, UNSUBSCRIBE, DISCONNECT -> true;
-                    case PUBREL -> inbound.isUndecided(packetId(packet));
-                    case PUBLISH ->
-                        ReplayCommand.TOPIC.equals(((MqttPublishVariableHeader) packet.variableHeader()).topicName());
-                    default -> false;
-                };
+                && (blocks(packet)
+                        || type == MqttMessageType.DISCONNECT
+                        || (type == MqttMessageType.PUBREL && inbound.isUndecided(packetId(packet))));
+    }
+
+    /** Whether handling a packet waits for the database. */
+    static boolean blocks(MqttMessage packet) {
+        return packet instanceof MqttSubscribeMessage
+                || packet instanceof MqttUnsubscribeMessage
+                || (packet.variableHeader() instanceof MqttPublishVariableHeader publish
+                        && ReplayCommand.TOPIC.equals(publish.topicName()));
     }
 
     void receive(MqttMessage packet, int packetBytes) {

@@ -26,9 +26,10 @@ final class Session implements Executor {
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Queue<Command> commands = new ConcurrentLinkedQueue<>();
     private @Nullable ConnectedSession connected;
+    private boolean awaitsPermit;
 
     /** Work that keeps its order, and may have to wait for the outcomes of the publishes before it. */
-    private record Command(Predicate<ConnectedSession> mustWait, Runnable action) {}
+    private record Command(Predicate<ConnectedSession> mustWait, boolean blocks, Runnable action) {}
 
     Session(Sessions sessions, SessionId id) {
         this.sessions = sessions;
@@ -63,6 +64,7 @@ final class Session implements Executor {
     void receive(Client client, MqttMessage packet, int packetBytes) {
         commands.add(new Command(
                 session -> session.mustWait(packet),
+                ConnectedSession.blocks(packet),
                 () -> ifCurrent(client, session -> session.receive(packet, packetBytes))));
         wake();
     }
@@ -111,7 +113,7 @@ final class Session implements Executor {
     }
 
     private void afterPublishes(Runnable action) {
-        commands.add(new Command(ConnectedSession::isPublishing, action));
+        commands.add(new Command(ConnectedSession::isPublishing, true, action));
         wake();
     }
 
@@ -143,14 +145,33 @@ final class Session implements Executor {
         if (task != null) {
             task.run();
         }
-        detachIfEnded();
         Command command = commands.peek();
-        boolean runs =
-                command != null && (connected == null || !command.mustWait().test(connected));
+        boolean runs = command != null
+                && !awaitsPermit
+                && (connected == null || !command.mustWait().test(connected));
         if (runs) {
-            commands.remove().action().run();
+            start(commands.remove());
         }
         return (connected != null && connected.deliver()) || runs || task != null;
+    }
+
+    private void start(Command command) {
+        if (!command.blocks()) {
+            command.action().run();
+        } else if (sessions.blocking().acquire(() -> execute(() -> runWithPermit(command)))) {
+            runWithPermit(command);
+        } else {
+            awaitsPermit = true;
+        }
+    }
+
+    private void runWithPermit(Command command) {
+        awaitsPermit = false;
+        try {
+            command.action().run();
+        } finally {
+            sessions.blocking().release();
+        }
     }
 
     private void fail(RuntimeException failure) {
@@ -163,6 +184,7 @@ final class Session implements Executor {
     }
 
     private void attach(Client client) {
+        detachIfEnded();
         Will will = client.request().will();
         if (will != null) {
             client.vpn().requirePublish(will.message());
@@ -202,7 +224,7 @@ final class Session implements Executor {
 
     private void detachIfEnded() {
         ConnectedSession ending = connected;
-        if (ending != null && ending.hasEnded() && !ending.isPublishing()) {
+        if (ending != null && ending.hasEnded()) {
             connected = null;
             ending.detach();
         }

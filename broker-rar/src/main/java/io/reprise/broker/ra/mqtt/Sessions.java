@@ -21,10 +21,14 @@ import java.util.concurrent.TimeUnit;
 final class Sessions {
     private static final System.Logger LOG = SafeLogger.of(Sessions.class);
     private static final long CLOSE_SECONDS = 10;
-    private static final int REVIEWS_AT_ONCE = 8;
+    private static final int REVIEWS_AT_ONCE = 4;
+
+    /** Half of the worker pool, so that pings and QoS 0 messages still flow while the database is unavailable. */
+    private static final int BLOCKING_AT_ONCE = 8;
 
     private final WireContext context;
     private final SessionQueues queues;
+    private final Permits blocking = new Permits(BLOCKING_AT_ONCE);
     private final Map<SessionId, Held> inUse = new ConcurrentHashMap<>();
     private final Map<SessionId, Future<?>> timers = new ConcurrentHashMap<>();
 
@@ -47,6 +51,11 @@ final class Sessions {
 
     SessionQueues queues() {
         return queues;
+    }
+
+    /** A session needs one of these to wait for a commit. */
+    Permits blocking() {
+        return blocking;
     }
 
     boolean isClosing() {

@@ -18,6 +18,7 @@ import io.reprise.broker.model.testing.MqttPeer;
 import io.reprise.broker.model.testing.MqttPeer.Packet;
 import io.reprise.broker.model.vpn.Caller;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,6 +115,30 @@ class MqttSessionTest extends MqttFixture {
         engine.store(VPN).comeBack();
         assertThat(first).hasToString("PINGRESP");
         assertThat(peer.reply()).hasToString(reply);
+    }
+
+    @Test
+    void qos0FlowsWhileManySessionsWaitForTheDatabase() throws IOException {
+        MqttPeer live = clean("live");
+        live.subscribe("t", 0);
+        List<MqttPeer> waiting = new ArrayList<>();
+        for (int i = 0; i < 24; i++) {
+            waiting.add(clean("waiting" + i));
+        }
+        engine.store(VPN).goAway();
+
+        for (MqttPeer peer : waiting) {
+            peer.send(0x82, "0001 00" + text("u") + "00");
+        }
+        for (int i = 0; i < 3; i++) {
+            live.publish("t", 0, "x");
+        }
+
+        assertThat(live.receive(3)).containsOnly("t q0 x");
+        engine.store(VPN).comeBack();
+        for (MqttPeer peer : waiting) {
+            assertThat(peer.read()).hasToString("SUBACK 00");
+        }
     }
 
     @Test

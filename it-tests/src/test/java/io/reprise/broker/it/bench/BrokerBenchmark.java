@@ -46,8 +46,7 @@ public final class BrokerBenchmark {
             LiveBenchmark.run(options);
         }
         if (options.rows().isEmpty()
-                || !options.rows().stream()
-                        .allMatch(row -> row.matches("(live|amqp|mqtt|idle).*"))) {
+                || !options.rows().stream().allMatch(row -> row.matches("(live|amqp|mqtt|idle).*"))) {
             try (BenchServer server = BenchServer.start(FOLDER, options)) {
                 new BrokerBenchmark(options, server, report).run();
             }
