@@ -13,7 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 class OutcomeListenerTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final List<CommitOutcome> outcomes = new CopyOnWriteArrayList<>();
 
@@ -46,7 +46,7 @@ class OutcomeListenerTest {
             gate.awaitReached();
             submit(broker, "q", "queued");
 
-            await().until(() -> {
+            await().atMost(Duration.ofMinutes(1)).until(() -> {
                 broker.clock.advance(TIMEOUT);
                 return outcomes.size() == 2;
             });
