@@ -156,7 +156,8 @@ final class Committer implements Runnable {
             brokenBy(fault);
         }
         if (configuration != null) {
-            configuration.settle(new Rejected(ErrorCode.VPN_DOWN, "VPN '" + store.vpn() + "' stepped down before it"));
+            configuration.settle(new Rejected(
+                    ErrorCode.VPN_DOWN, "VPN '" + store.vpn() + "' stepped down before the operation ran"));
         }
         parked.tell();
         tasks.forEach(this::runTask);
@@ -183,7 +184,7 @@ final class Committer implements Runnable {
             counters.lost.add(lost);
             LOG.log(
                     System.Logger.Level.ERROR,
-                    "VPN ''{0}'': {1} non-persistent messages, admitted before they were stored, are lost or may be",
+                    "VPN ''{0}'': {1} non-persistent messages were accepted but may not have been stored",
                     store.vpn(),
                     lost);
         }
@@ -191,7 +192,10 @@ final class Committer implements Runnable {
     }
 
     private void brokenBy(Throwable fault) {
-        LOG.log(System.Logger.Level.ERROR, "the committer of VPN '" + store.vpn() + "' failed: it is rebuilt", fault);
+        LOG.log(
+                System.Logger.Level.ERROR,
+                "the committer of VPN '" + store.vpn() + "' failed; recovering from the log",
+                fault);
         end = CoreEnd.REBUILD;
         writing.fail(new Unknown("being stored when the committer failed: " + fault));
         settle(writing);
@@ -203,7 +207,7 @@ final class Committer implements Runnable {
             figures = VpnFigures.of(state);
             task.settle(Outcomes.DONE);
         } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.ERROR, "task between entries failed", e);
+            LOG.log(System.Logger.Level.ERROR, "a committer task failed", e);
             task.settle(new Rejected(ErrorCode.INTERNAL_ERROR, String.valueOf(e)));
         }
     }
@@ -247,7 +251,7 @@ final class Committer implements Runnable {
             }
             return decided;
         } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.ERROR, "deciding failed in VPN '" + store.vpn() + "'", e);
+            LOG.log(System.Logger.Level.ERROR, "processing an operation failed in VPN '" + store.vpn() + "'", e);
             Rejected fault = new Rejected(ErrorCode.INTERNAL_ERROR, "deciding failed: " + e);
             operation.settle(fault);
             draft.fail(fault);
@@ -331,7 +335,8 @@ final class Committer implements Runnable {
         } catch (RuntimeException e) {
             LOG.log(
                     System.Logger.Level.ERROR,
-                    "applying entry " + entry.commitNo() + " of VPN '" + store.vpn() + "' failed: it is rebuilt",
+                    "applying entry " + entry.commitNo() + " of VPN '" + store.vpn()
+                            + "' failed; recovering from the log",
                     e);
             end = CoreEnd.REBUILD;
             return false;

@@ -203,7 +203,8 @@ public abstract class Operation implements PendingOutcome {
         try {
             told.executor().execute(() -> told.consumer().accept(how));
         } catch (RejectedExecutionException e) {
-            SafeLogger.of(Operation.class).log(System.Logger.Level.DEBUG, "listener's executor refused", e);
+            SafeLogger.of(Operation.class)
+                    .log(System.Logger.Level.DEBUG, "the listener's executor rejected the task", e);
         }
     }
 }

@@ -51,7 +51,7 @@ final class SubjectRecovery {
         live.recoveredThrough(state.lastMsgId());
         LOG.log(
                 System.Logger.Level.DEBUG,
-                "VPN ''{0}'': {1} older snapshots, subjects from entry {2} to {3}",
+                "VPN ''{0}'': restoring {1} older snapshots, and subjects from entries {2} to {3}",
                 store.vpn(),
                 before,
                 from,
@@ -103,7 +103,7 @@ final class SubjectRecovery {
             LOG.log(
                     System.Logger.Level.ERROR,
                     "log entry " + entry.commitNo() + " of VPN '" + entry.vpn()
-                            + "' is damaged: its subjects begin anew",
+                            + "' is damaged; the history of its subjects is reset",
                     e);
             return null;
         }

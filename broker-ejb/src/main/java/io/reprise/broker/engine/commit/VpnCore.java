@@ -203,7 +203,7 @@ public final class VpnCore {
     public EndpointDispatch dispatchOf(EndpointConfig endpoint) {
         EndpointDispatch found = dispatch.endpoint(endpoint.id());
         if (found == null) {
-            throw new BrokerException(ErrorCode.NOT_FOUND, endpoint.label() + " was deleted meanwhile");
+            throw new BrokerException(ErrorCode.NOT_FOUND, endpoint.label() + " has been deleted");
         }
         return found;
     }

@@ -38,7 +38,7 @@ public final class SteadyDuty implements Runnable {
         String fault = e.getClass().getName() + ": " + e.getMessage();
         if (!fault.equals(lastFault)) {
             lastFault = fault;
-            LOG.log(level, name + " failed, will be tried again: " + fault, e);
+            LOG.log(level, name + " failed and will be retried: " + fault, e);
         }
     }
 }

@@ -121,7 +121,7 @@ final class LiveLoop {
         try {
             handler.accept(heard);
         } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.ERROR, "the live side failed at an event", e);
+            LOG.log(System.Logger.Level.ERROR, "the live event loop failed to process an event", e);
         } finally {
             if (heard instanceof Heard.Entry entry) {
                 inbox.done(entry);

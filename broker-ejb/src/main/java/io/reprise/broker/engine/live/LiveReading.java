@@ -82,7 +82,8 @@ final class LiveReading {
             throw new BrokenStreamException("message " + kept.msgId() + " can't be read: " + e.getMessage(), e);
         }
         if (message == null) {
-            throw new BrokenStreamException("message " + kept.msgId() + " left the history before it was read", null);
+            throw new BrokenStreamException(
+                    "message " + kept.msgId() + " was evicted from the history before it was read", null);
         }
         counters.historyHits.increment();
         boolean isRecovered = kept.type() == LiveMessageType.RECOVERED;
@@ -99,7 +100,7 @@ final class LiveReading {
         }
         if (message == null) {
             throw new BrokenStreamException(
-                    "message " + update.content().msgId() + " was gone before it was read", null);
+                    "message " + update.content().msgId() + " was deleted before it was read", null);
         }
         return received(
                 LiveMessageType.UPDATE,

@@ -95,8 +95,8 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
             boolean hadRoom = isConflated ? buffer.conflate(update) : buffer.add(update);
             lost(buffer.discarded() - lostBefore);
             if (!hadRoom) {
-                end("did not keep up: " + request.bufferMessages() + " messages or " + request.bufferBytes()
-                        + " B of guaranteed messages wait for it");
+                end("did not keep up: its buffer of " + request.bufferMessages() + " messages or "
+                        + request.bufferBytes() + " B is full of guaranteed messages");
                 return Taken.ENDED;
             }
             starts = isConflated && !isIntervalRunning;
@@ -158,7 +158,10 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         try {
             ready.run();
         } catch (RuntimeException e) {
-            LOG.log(System.Logger.Level.WARNING, "live subscriber '" + request.clientName() + "' failed when told", e);
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the callback of live subscriber '" + request.clientName() + "' failed",
+                    e);
         }
     }
 
@@ -185,7 +188,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
                 taken = take();
             }
         } catch (BrokenStreamException e) {
-            LOG.log(e.level(), "live subscriber '" + request.clientName() + "' ends", e);
+            LOG.log(e.level(), "closing live subscriber '" + request.clientName() + "'", e);
             breakOff(String.valueOf(e.getMessage()));
         }
         return null;

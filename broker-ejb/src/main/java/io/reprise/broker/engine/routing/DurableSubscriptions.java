@@ -72,7 +72,7 @@ final class DurableSubscriptions {
                     ErrorCode.NOT_ALLOWED,
                     "subscription '" + view.name() + "'",
                     "asked for " + form(shared),
-                    form(isShared) + ", as it is");
+                    form(isShared) + ", its current setting");
         }
     }
 

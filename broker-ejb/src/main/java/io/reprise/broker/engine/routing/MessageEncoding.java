@@ -61,7 +61,7 @@ record MessageEncoding(
         if (message.deliveryMode() == DeliveryMode.DIRECT) {
             throw new BrokerException(
                     ErrorCode.NOT_SUPPORTED,
-                    "message on '" + message.topic() + "' is DIRECT; this version takes PERSISTENT and NON_PERSISTENT");
+                    "message on '" + message.topic() + "' is DIRECT; allowed here: PERSISTENT and NON_PERSISTENT");
         }
         if (message.sizeBytes() > MAX_MESSAGE_BYTES) {
             throw BrokerException.refused(

@@ -98,7 +98,8 @@ final class SnapshotWriter {
         try {
             background.execute(() -> store.deleteUploads(uploads));
         } catch (RejectedExecutionException e) {
-            SafeLogger.of(SnapshotWriter.class).log(System.Logger.Level.DEBUG, "uploads are left to the next start", e);
+            SafeLogger.of(SnapshotWriter.class)
+                    .log(System.Logger.Level.DEBUG, "unused uploads will be deleted at the next start", e);
         }
     }
 

@@ -143,7 +143,7 @@ public final class TemporaryEndpoints implements Duty {
                     "sharing " + existing.label(),
                     "topic " + topics + " with selector '" + settings.selector() + "'",
                     "topic " + existing.subscriptions() + " with selector '"
-                            + existing.settings().selector() + "', as it is consumed now");
+                            + existing.settings().selector() + "', as used by the active consumers");
         }
     }
 

@@ -15,7 +15,7 @@ final class Connections {
         try {
             connection.abort(Runnable::run);
         } catch (SQLException failure) {
-            LOG.log(System.Logger.Level.DEBUG, "A connection could not be cut", failure);
+            LOG.log(System.Logger.Level.DEBUG, "A connection could not be aborted", failure);
         }
     }
 

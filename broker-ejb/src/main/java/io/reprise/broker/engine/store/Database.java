@@ -127,13 +127,13 @@ public final class Database implements VpnCatalog {
         } catch (FencedException othersToo) {
             throw new BrokerException(
                     ErrorCode.NOT_ALLOWED,
-                    "VPN '" + name + "' is being made or cleared away by another broker",
+                    "VPN '" + name + "' is being created or deleted by another broker",
                     othersToo);
         } catch (StoreUnavailableException failure) {
             throw DatabaseFailures.unusable(failure);
         }
         if (!rows.make(name.text(), settings)) {
-            throw new BrokerException(ErrorCode.ALREADY_EXISTS, "VPN '" + name + "' exists already");
+            throw new BrokerException(ErrorCode.ALREADY_EXISTS, "VPN '" + name + "' already exists");
         }
     }
 

@@ -50,7 +50,7 @@ final class PinnedLink {
         physical = Connections.physical(opened);
         if (cut) {
             drop();
-            throw new SQLException("The connection was cut for good", "08003");
+            throw new SQLException("The connection was closed permanently", "08003");
         }
         try (Statement statement = opened.createStatement();
                 ResultSet answer = statement.executeQuery("SELECT @@global.max_allowed_packet")) {

@@ -61,7 +61,7 @@ final class SchemaMigration {
                     SqlFailure.of(failure) == SqlFailure.UNCLEAR
                             ? ErrorCode.DATABASE_UNAVAILABLE
                             : ErrorCode.DATABASE_ACCESS_REFUSED,
-                    "The schema cannot be brought to this version's form: " + SqlFailure.text(failure),
+                    "The schema migration failed: " + SqlFailure.text(failure),
                     failure);
         }
     }

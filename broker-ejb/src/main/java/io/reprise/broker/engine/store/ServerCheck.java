@@ -141,7 +141,7 @@ final class ServerCheck {
             problem("JDBC URL", url, "one server, without the driver's failover");
         }
         if (url.contains("transactionReplay=true")) {
-            problem("transactionReplay", "true", "false: the broker itself repeats what may be repeated");
+            problem("transactionReplay", "true", "false, because the broker retries statements itself");
         }
         if (!url.contains("useServerPrepStmts=true")) {
             warnings.add(

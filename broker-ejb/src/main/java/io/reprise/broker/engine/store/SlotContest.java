@@ -79,7 +79,7 @@ final class SlotContest {
                 writes.status().writeFailure(reason);
             }
         }
-        return AppendResult.of(Kind.ABANDONED, "Given up at entry " + entry.commitNo() + ": " + reason);
+        return AppendResult.of(Kind.ABANDONED, "Stopped retrying entry " + entry.commitNo() + ": " + reason);
     }
 
     /** What the slot holds when it was settled as committed or refused. */
@@ -115,7 +115,9 @@ final class SlotContest {
         writes.status().readSettings(link.connection());
         SlotMark before = writes.lastEntry();
         SlotMark found = link.read(before.commitNo());
-        return before.equals(found) ? "" : "Entry " + before.commitNo() + " is no longer this owner's: " + found;
+        return before.equals(found)
+                ? ""
+                : "Ownership was lost before entry " + before.commitNo() + " was stored: " + found;
     }
 
     /** Whether the entry has a new persistent message that the database could lose after confirming it. */
@@ -150,7 +152,8 @@ final class SlotContest {
             }
             return found.equals(SlotMark.of(closing))
                     ? AppendResult.of(Kind.REFUSED, reason)
-                    : AppendResult.of(Kind.FENCED, "Entry " + entry.commitNo() + " is another owner's: " + found);
+                    : AppendResult.of(
+                            Kind.FENCED, "Entry " + entry.commitNo() + " was written by another owner: " + found);
         } catch (SQLException failure) {
             return unclear(failure);
         }
@@ -178,7 +181,7 @@ final class SlotContest {
             reason = text;
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "VPN {0}: entry {1} is not stored yet and tried again: {2}",
+                    "VPN {0}: storing entry {1} failed and will be retried: {2}",
                     entry.vpn(),
                     String.valueOf(entry.commitNo()),
                     text);

@@ -92,7 +92,8 @@ final class VpnOpening {
         if (Origins.renewIfRestored(session, vpn, opening.commitNo())) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "VPN ''{0}'' is from a backup: it gets a new origin with entry {1}, and refuses references to messages by the old one",
+                    "VPN ''{0}'' was restored from a backup. It gets a new origin at entry {1} and rejects "
+                            + "message ids of the old origin",
                     vpn,
                     opening.commitNo());
         }

@@ -80,10 +80,10 @@ final class AlarmWatch implements Duty {
         set(
                 AlarmCode.COMMITTER_STALLED,
                 busy.compareTo(limits.stalled()) > 0,
-                "at one entry for " + busy.toSeconds() + " s; "
+                "one commit has taken " + busy.toSeconds() + " s; "
                         + (tenure == null ? 0 : tenure.core().waitingOperations()) + " operations wait");
         long lag = tenure == null ? 0 : tenure.checkpointLagEntries();
-        set(AlarmCode.CHECKPOINT_LAGS, lag > limits.lagEntries(), "a recovery would fold " + lag + " entries");
+        set(AlarmCode.CHECKPOINT_LAGS, lag > limits.lagEntries(), "recovery would apply " + lag + " entries");
     }
 
     private void prepared(@Nullable VpnFigures figures) {
@@ -97,7 +97,7 @@ final class AlarmWatch implements Duty {
                 AlarmCode.BRANCH_UNDECIDED,
                 oldest != 0 && age.compareTo(limits.prepared()) > 0,
                 "the oldest of " + (figures == null ? 0 : figures.preparedBranches())
-                        + " prepared branches has been undecided for " + age.toMinutes() + " min");
+                        + " prepared branches has been in doubt for " + age.toMinutes() + " min");
     }
 
     private void set(AlarmCode code, boolean holds, String detail) {

@@ -111,7 +111,7 @@ final class BootDefinitions implements Runnable {
         for (VpnDefinition vpn : rest) {
             VpnLife life = lives.apply(vpn.name());
             if (life != null && !life.isReady() && !life.isServedElsewhere() && life.damaged() == null) {
-                tell(false, "waits for VPN '" + vpn.name() + "'");
+                tell(false, "waiting for VPN '" + vpn.name() + "'");
                 return;
             }
         }
@@ -133,7 +133,7 @@ final class BootDefinitions implements Runnable {
                 new DefinitionsDocument(new Definitions(here), problems), ImportOptions.of(onConflict));
         if (!plan.problems().isEmpty()) {
             done = true;
-            failed("nothing of it is applied: "
+            failed("no definitions were applied: "
                     + plan.problems().stream().map(DefinitionProblem::text).collect(Collectors.joining(" | ")));
             return;
         }

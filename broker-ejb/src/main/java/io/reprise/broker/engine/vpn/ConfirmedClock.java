@@ -80,7 +80,7 @@ final class ConfirmedClock implements InstantSource {
         mark = new Mark(nowMillis, nowNanos);
         if (refusing) {
             refusing = false;
-            LOG.log(System.Logger.Level.INFO, "the wall clock agrees again: {0}", Instant.ofEpochMilli(nowMillis));
+            LOG.log(System.Logger.Level.INFO, "the wall clock is trusted again: {0}", Instant.ofEpochMilli(nowMillis));
         }
         return nowMillis;
     }
@@ -99,7 +99,7 @@ final class ConfirmedClock implements InstantSource {
             }
             return confirmed;
         } catch (StoreUnavailableException e) {
-            refuse(nowMillis, expectedMillis, "the database can't be asked: " + e.getMessage());
+            refuse(nowMillis, expectedMillis, "the database's clock cannot be read: " + e.getMessage());
             return false;
         } finally {
             asking.set(false);
@@ -111,7 +111,7 @@ final class ConfirmedClock implements InstantSource {
             refusing = true;
             LOG.log(
                     System.Logger.Level.ERROR,
-                    "the wall clock jumped by {0} ms to {1} and is not believed; {2}. Time goes on from {3}",
+                    "ignoring a wall clock jump of {0} ms to {1}; {2}. Continuing from {3}",
                     String.valueOf(nowMillis - expectedMillis),
                     Instant.ofEpochMilli(nowMillis),
                     why,

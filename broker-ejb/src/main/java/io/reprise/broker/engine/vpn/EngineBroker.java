@@ -199,16 +199,16 @@ public final class EngineBroker implements Broker {
 
     /** What other brokers on this database do about VPNs is found out. */
     private void watchVpns() {
-        SteadyDuty watch = new SteadyDuty("look for VPNs", () -> vpns.look(STOP_LIMIT));
+        SteadyDuty watch = new SteadyDuty("VPN discovery", () -> vpns.look(STOP_LIMIT));
         long millis = parts.settings().dutyInterval().toMillis();
         try {
             vpnWatch = parts.threads().duties().scheduleWithFixedDelay(watch, 0, millis, TimeUnit.MILLISECONDS);
             historyWatch = parts.threads()
                     .duties()
                     .scheduleWithFixedDelay(
-                            new SteadyDuty("look at InnoDB's history", history), 0, HISTORY_SECONDS, TimeUnit.SECONDS);
+                            new SteadyDuty("InnoDB history check", history), 0, HISTORY_SECONDS, TimeUnit.SECONDS);
         } catch (RejectedExecutionException e) {
-            LOG.log(System.Logger.Level.WARNING, "the look for VPNs is refused: the server is stopping", e);
+            LOG.log(System.Logger.Level.WARNING, "VPN discovery was skipped: the server is stopping", e);
         }
     }
 
@@ -247,7 +247,7 @@ public final class EngineBroker implements Broker {
         try {
             parts.threads().duties().schedule(this::tryConnect, delayMillis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
-            LOG.log(System.Logger.Level.WARNING, "connecting refused: the server is stopping", e);
+            LOG.log(System.Logger.Level.WARNING, "not connecting: the server is stopping", e);
         }
     }
 
@@ -262,7 +262,7 @@ public final class EngineBroker implements Broker {
             String cause = String.valueOf(e.getMessage());
             if (!cause.equals(databaseDetail)) {
                 databaseDetail = cause;
-                LOG.log(System.Logger.Level.ERROR, "no database, will be tried again: " + cause, e);
+                LOG.log(System.Logger.Level.ERROR, "the database is unavailable, retrying: " + cause, e);
             }
             connectSoon(RETRY_MILLIS);
             return;
@@ -288,7 +288,7 @@ public final class EngineBroker implements Broker {
         }
         if (database == null) {
             throw new BrokerException(
-                    ErrorCode.VPN_STARTING, "which VPNs there are is not known yet: the database is " + databaseDetail);
+                    ErrorCode.VPN_STARTING, "the list of VPNs is not available yet: the database is " + databaseDetail);
         }
         throw VpnLife.missing(name);
     }
@@ -369,7 +369,9 @@ public final class EngineBroker implements Broker {
         try {
             connected().clearRemains(name);
         } catch (FencedException | StoreUnavailableException | BrokerException e) {
-            LOG.log(System.Logger.Level.WARNING, "what VPN '" + name + "' leaves stays until it is made again: " + e);
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the rows of deleted VPN '" + name + "' remain until it is recreated: " + e);
         }
     }
 

@@ -266,7 +266,7 @@ final class Tenure implements VpnEpoch {
         } catch (RuntimeException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "direct snapshots of VPN '" + store.vpn() + "' are lost at its end",
+                    "direct snapshots of VPN '" + store.vpn() + "' could not be stored before it stopped",
                     e);
         }
     }

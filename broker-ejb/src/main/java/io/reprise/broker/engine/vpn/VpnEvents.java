@@ -74,7 +74,7 @@ final class VpnEvents implements CommitListener {
                         : 0)
                 .sum();
         if (retried > 0) {
-            tell(EventCode.MESSAGE_RETRIED, retried, retried + " back to where they died");
+            tell(EventCode.MESSAGE_RETRIED, retried, retried + " back to their source endpoints");
         }
         head.effects().forEach(effect -> {
             if (effect instanceof Trimmed trimmed) {
@@ -105,7 +105,7 @@ final class VpnEvents implements CommitListener {
         tell(
                 EventCode.REPLAY_STARTED,
                 1,
-                endpoint + ": what matches of messages " + (started.fromMsgId() + 1) + " to " + started.throughMsgId()
+                endpoint + ": matching messages from " + (started.fromMsgId() + 1) + " to " + started.throughMsgId()
                         + id);
     }
 
@@ -130,7 +130,7 @@ final class VpnEvents implements CommitListener {
                     EventCode.REPLAY_LOG_TRIMMED,
                     1,
                     "the replay log begins after message " + trimmed.throughMsgId() + "; " + trimmed.trimmedCount()
-                            + " messages have left it since it was first made");
+                            + " messages have been trimmed since it was created");
         }
     }
 
@@ -151,7 +151,8 @@ final class VpnEvents implements CommitListener {
         try {
             background.execute(() -> events.happened(code, vpn, times, what));
         } catch (RejectedExecutionException e) {
-            SafeLogger.of(VpnEvents.class).log(System.Logger.Level.DEBUG, "event not told: the server is stopping", e);
+            SafeLogger.of(VpnEvents.class)
+                    .log(System.Logger.Level.DEBUG, "event not reported: the server is stopping", e);
         }
     }
 }

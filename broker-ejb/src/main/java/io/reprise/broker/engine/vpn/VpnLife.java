@@ -105,7 +105,7 @@ final class VpnLife implements LocalVpn {
         return new HealthCheck(
                 "committer." + vpn,
                 status() == VpnStatus.ACTIVE && !isStalled,
-                isStalled ? "at one log entry for " + busy.toSeconds() + " s" : detail());
+                isStalled ? "one commit has taken " + busy.toSeconds() + " s" : detail());
     }
 
     /** Its clients on this server, whoever serves it. */
@@ -219,7 +219,7 @@ final class VpnLife implements LocalVpn {
         }
         LOG.log(
                 System.Logger.Level.INFO,
-                "VPN ''{0}'' is active in epoch {1}, {2} entries folded",
+                "VPN ''{0}'' is active in epoch {1}, {2} entries recovered",
                 vpn,
                 store.epoch(),
                 opened.foldedEntries());
@@ -233,7 +233,7 @@ final class VpnLife implements LocalVpn {
         try {
             VpnSteps.createPermanent(opened.core());
         } catch (BrokerException e) {
-            LOG.log(System.Logger.Level.WARNING, "what each VPN has can't all be made in VPN '" + vpn + "'", e);
+            LOG.log(System.Logger.Level.WARNING, "cannot create the built-in objects of VPN '" + vpn + "'", e);
         }
     }
 
@@ -336,7 +336,7 @@ final class VpnLife implements LocalVpn {
 
     private void failedToOpen(RuntimeException e) {
         if (e instanceof BrokerException refused && refused.code() == ErrorCode.NOT_FOUND) {
-            LOG.log(System.Logger.Level.INFO, "VPN ''{0}'' is no more: {1}", vpn, refused.getMessage());
+            LOG.log(System.Logger.Level.INFO, "VPN ''{0}'' no longer exists: {1}", vpn, refused.getMessage());
             gone();
         } else {
             triedInVain(e);
@@ -362,10 +362,7 @@ final class VpnLife implements LocalVpn {
             if (owned) {
                 LOG.log(System.Logger.Level.INFO, "VPN ''{0}'': standing by: {1}", vpn, cause);
             } else {
-                LOG.log(
-                        System.Logger.Level.ERROR,
-                        "VPN '" + vpn + "' can't be opened, will be tried again: " + cause,
-                        e);
+                LOG.log(System.Logger.Level.ERROR, "VPN '" + vpn + "' cannot be opened, retrying: " + cause, e);
             }
         }
     }

@@ -66,7 +66,7 @@ public final class InMemoryVpnCatalog implements VpnCatalog {
     @Override
     public synchronized void createVpn(VpnName name, VpnSettings settings) {
         if (vpn(name.text()).isPresent()) {
-            throw new BrokerException(ErrorCode.ALREADY_EXISTS, "VPN '" + name + "' exists already");
+            throw new BrokerException(ErrorCode.ALREADY_EXISTS, "VPN '" + name + "' already exists");
         }
         StoreRows rows = new StoreRows();
         rows.configuration.put(

@@ -221,7 +221,7 @@ class MessageActionsTest {
         failAll("q");
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "gone", -1);
         broker.change("closed", EndpointAttributes.INGRESS_ENABLED, false);
-        broker.publish("#P2P/QUE/" + DMQ, "published here");
+        broker.publish("#P2P/QUE/" + DMQ, "published to this queue");
         DeliverySession session = broker.consume(DMQ);
         Delivery inFlight = next(session);
         assertThat(text(inFlight)).isEqualTo("a");
@@ -241,7 +241,7 @@ class MessageActionsTest {
                                 RetryObstacle.ORIGIN_DELETED, 1L,
                                 RetryObstacle.NO_ROOM, 1L,
                                 RetryObstacle.NOT_DEAD, 1L)));
-        assertThat(broker.drain(broker.consume(DMQ))).containsExactly("a", "b", "published here");
+        assertThat(broker.drain(broker.consume(DMQ))).containsExactly("a", "b", "published to this queue");
     }
 
     @Test

@@ -139,7 +139,7 @@ class VpnAlarmsTest {
 
         assertThat(seen.get(10, TimeUnit.SECONDS)).isTrue();
         assertThat(broker.life.health(Duration.ZERO).up()).isFalse();
-        assertThat(broker.life.health(Duration.ZERO).detail()).contains("at one log entry for");
+        assertThat(broker.life.health(Duration.ZERO).detail()).contains("one commit has taken");
         assertThat(broker.life.health(Duration.ofHours(1)).up()).isTrue();
         broker.rows().comeBack();
         writing.await().orThrow();

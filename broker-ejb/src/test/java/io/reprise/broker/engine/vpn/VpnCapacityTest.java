@@ -31,7 +31,7 @@ class VpnCapacityTest {
 
             assertThatThrownBy(() -> create(node, "third"))
                     .hasMessageContainingAll("'third'", "reprise.db.connections", "at least 8");
-            assertThatThrownBy(() -> create(node, "second")).hasMessageContaining("exists already");
+            assertThatThrownBy(() -> create(node, "second")).hasMessageContaining("already exists");
             assertThat(node.broker.vpnNames()).containsExactly("default", "second");
             node.publish("x".repeat(300_000)).orThrow();
 

@@ -66,7 +66,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
             }
             engine.open();
         } catch (UnavailableException e) {
-            throw new ResourceAdapterInternalException("the server gives no timer", e);
+            throw new ResourceAdapterInternalException("the server provides no timer", e);
         }
         LOG.log(Level.INFO, "the adapter has started");
     }
@@ -159,7 +159,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
             return Duration.parse(drainTimeout);
         } catch (DateTimeParseException e) {
             throw new ResourceAdapterInternalException(
-                    "drainTimeout '" + drainTimeout + "', allowed: ISO 8601 as PT30S", e);
+                    "drainTimeout '" + drainTimeout + "', allowed: an ISO 8601 duration such as PT30S", e);
         }
     }
 

@@ -81,7 +81,7 @@ public final class ContainerWorks implements Works {
     private void logOnce(Exception e) {
         if (!rejecting) {
             rejecting = true;
-            LOG.log(Level.WARNING, "the server's WorkManager refuses works; they are offered again: " + e);
+            LOG.log(Level.WARNING, "the server's WorkManager rejected a task, retrying: " + e);
         }
     }
 

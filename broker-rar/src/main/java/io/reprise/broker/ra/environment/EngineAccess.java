@@ -154,7 +154,7 @@ public final class EngineAccess {
             LOG.log(
                     Level.WARNING,
                     "the adapter has not found the broker at " + BrokerLocator.JNDI_NAME + " for "
-                            + LOOKUP_INTERVAL.multipliedBy(attempts).toSeconds() + " s and goes on looking: " + e);
+                            + LOOKUP_INTERVAL.multipliedBy(attempts).toSeconds() + " s and keeps trying: " + e);
         }
     }
 

@@ -75,7 +75,7 @@ public final class ServerTransactions {
                 registry.setRollbackOnly();
             }
         } catch (IllegalStateException e) {
-            LOG.log(Level.DEBUG, "the transaction has ended already", e);
+            LOG.log(Level.DEBUG, "the transaction has already ended", e);
         }
     }
 
@@ -95,7 +95,7 @@ public final class ServerTransactions {
                 return;
             }
         } catch (IllegalStateException e) {
-            LOG.log(Level.DEBUG, "the transaction has ended already", e);
+            LOG.log(Level.DEBUG, "the transaction has already ended", e);
         }
         action.run();
     }

@@ -43,9 +43,9 @@ final class ActivationReplay {
     }
 
     private void tell(ReplayWish wish, Optional<ReplayRange> granted) {
-        String what = granted.map(range -> "replays the " + range.loggedMsgs() + " messages of the log from "
-                        + range.firstMsgId() + " to " + range.lastMsgId() + " that its endpoint attracts")
-                .orElse("was granted that before, and goes on where it was");
+        String what = granted.map(range -> "replays the matching messages among the " + range.loggedMsgs()
+                        + " logged from " + range.firstMsgId() + " to " + range.lastMsgId())
+                .orElse("has already started this replay, and continues from its position");
         LOG.log(Level.INFO, "{0} asks for {1}: {2}", name, wish, what);
     }
 

@@ -41,9 +41,11 @@ final class AutoSettlement implements Settlement {
             if (outcome instanceof CommitOutcome.Stored) {
                 return true;
             }
-            LOG.log(Level.WARNING, "message " + delivery.msgId() + " was not acknowledged and comes again: " + outcome);
+            LOG.log(
+                    Level.WARNING,
+                    "message " + delivery.msgId() + " was not acknowledged and will be redelivered: " + outcome);
         } catch (BrokerException e) {
-            LOG.log(Level.WARNING, "message " + delivery.msgId() + " was not acknowledged and comes again", e);
+            LOG.log(Level.WARNING, "message " + delivery.msgId() + " was not acknowledged and will be redelivered", e);
         }
         return false;
     }

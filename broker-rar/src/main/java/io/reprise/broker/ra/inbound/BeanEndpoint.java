@@ -130,8 +130,7 @@ final class BeanEndpoint {
     private Attempt present(MessageListener listener, Message message, BooleanSupplier present) {
         try {
             if (!present.getAsBoolean()) {
-                return Attempt.refused(
-                        new UnavailableException("the message was taken away, or its delivery is stopping"));
+                return Attempt.refused(new UnavailableException("the delivery was revoked or is stopping"));
             }
         } catch (BrokerException e) {
             return Attempt.refused(e);

@@ -111,7 +111,7 @@ final class DupsOkSettlement implements Settlement {
     private void comesAgain(WorkUnit batch, Object why) {
         LOG.log(
                 Level.WARNING,
-                batch.acknowledgements().size() + " messages were not acknowledged and come again: " + why);
+                batch.acknowledgements().size() + " messages were not acknowledged and will be redelivered: " + why);
         batch.acknowledgements().forEach(delivery -> receiver.settle(delivery.token(), Outcome.FAIL));
     }
 }

@@ -126,7 +126,7 @@ public final class EndpointActivation implements Activation {
             LOG.log(
                     Level.WARNING,
                     name + " still runs " + stopping.running() + " deliveries after stopTimeout " + timeout
-                            + "; each settles when it comes back");
+                            + "; each is settled when the bean returns");
         }
     }
 
@@ -389,7 +389,7 @@ public final class EndpointActivation implements Activation {
             attempts++;
             boolean goesOn = !isHopeless(e) && settings.setup().allows(attempts);
             if (!why.equals(status.reason())) {
-                String then = goesOn ? "tries again every " + settings.setup().interval() : "gives up";
+                String then = goesOn ? "retrying every " + settings.setup().interval() : "gives up";
                 LOG.log(Level.WARNING, name + " can't consume from " + why + "; " + then);
             }
             if (!status.is(ActivationState.WAITING)) {

@@ -143,16 +143,16 @@ public final class InboundDelivery {
             BeanSessions bean = new BeanSessions(factory, settings, environment);
             return new EndpointActivation(name, bean, endpoint, settings, environment);
         } catch (NoSuchMethodException e) {
-            throw new ResourceAdapterInternalException("the bean is no jakarta.jms.MessageListener", e);
+            throw new ResourceAdapterInternalException("the bean does not implement jakarta.jms.MessageListener", e);
         }
     }
 
     private void requireTimeoutIsPossible(ActivationSettings settings) throws InvalidPropertyException {
         if (!settings.delivery().transactionTimeout().isZero()
                 && !environment.transactions().canSetTimeout()) {
-            throw new InvalidPropertyException("transactionTimeout = '"
-                    + settings.delivery().transactionTimeout()
-                    + "': this server shows no transaction manager; allowed: 0");
+            throw new InvalidPropertyException(
+                    "transactionTimeout = '" + settings.delivery().transactionTimeout()
+                            + "': this server provides no transaction manager; allowed: 0");
         }
     }
 
@@ -167,7 +167,8 @@ public final class InboundDelivery {
         if (destination.guessed()) {
             LOG.log(
                     Level.INFO,
-                    "{0}: nothing is bound to ''{1}'' now: the text after its last / is the name, unless it is bound later",
+                    "{0}: nothing is bound to ''{1}''; using the text after the last / as the destination "
+                            + "name unless it is bound later",
                     name,
                     settings.destination().name());
         }

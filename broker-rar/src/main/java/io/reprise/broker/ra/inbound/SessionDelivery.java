@@ -101,7 +101,7 @@ final class SessionDelivery implements DeliveryHandler {
 
     @Override
     public void onError(RuntimeException cause) {
-        LOG.log(Level.ERROR, "a delivery session failed and goes on in a while", cause);
+        LOG.log(Level.ERROR, "a delivery session failed and will resume after a delay", cause);
     }
 
     private void request() {

@@ -166,7 +166,7 @@ public final class Branch {
         try {
             news.accept(participant, this);
         } catch (RuntimeException e) {
-            LOG.log(Level.ERROR, "branch " + id + " is " + state() + ", its participant failed to take notice", e);
+            LOG.log(Level.ERROR, "branch " + id + " is " + state() + ", but notifying its participant failed", e);
         }
     }
 }

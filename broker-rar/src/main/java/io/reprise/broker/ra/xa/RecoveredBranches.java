@@ -111,7 +111,7 @@ final class RecoveredBranches {
             }
             refusal = worse(refusal, vpn, xid, outcome);
         }
-        throw refusal == null ? XaFailure.of(XAException.XAER_NOTA, "branch of no VPN") : refusal;
+        throw refusal == null ? XaFailure.of(XAException.XAER_NOTA, "branch without a VPN") : refusal;
     }
 
     private static @Nullable Branch live(VpnAccess vpn, Xid xid) throws XAException {

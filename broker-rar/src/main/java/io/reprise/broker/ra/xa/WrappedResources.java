@@ -47,7 +47,7 @@ final class WrappedResources {
         try {
             return (XAResource) method.get().invoke(resource);
         } catch (ReflectiveOperationException e) {
-            LOG.log(Level.DEBUG, "what " + resource.getClass() + " wraps is not known", e);
+            LOG.log(Level.DEBUG, "cannot unwrap " + resource.getClass(), e);
             return null;
         }
     }

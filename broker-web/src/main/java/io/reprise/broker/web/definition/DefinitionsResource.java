@@ -74,7 +74,7 @@ public final class DefinitionsResource extends EngineResource {
     }
 
     private static Preconditions conditions(HttpHeaders headers) {
-        return new Preconditions(headers, "the document of the definitions");
+        return new Preconditions(headers, "the definitions document");
     }
 
     private static Response answer(SempCall call, Preconditions conditions, Supplier<Definitions> definitions) {

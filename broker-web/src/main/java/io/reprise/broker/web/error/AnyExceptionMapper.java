@@ -19,7 +19,6 @@ public final class AnyExceptionMapper extends ErrorMapper implements ExceptionMa
             return answer(ErrorCode.VPN_DOWN, "The broker is not running in this server");
         }
         LOG.log(System.Logger.Level.ERROR, "incident " + incident + ": " + method + " " + uri.getPath(), fault);
-        return answer(
-                ErrorCode.INTERNAL_ERROR, "a fault of the broker; its log has the cause under incident " + incident);
+        return answer(ErrorCode.INTERNAL_ERROR, "internal error; see the server log for incident " + incident);
     }
 }

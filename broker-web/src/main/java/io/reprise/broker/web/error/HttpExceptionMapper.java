@@ -37,7 +37,7 @@ public final class HttpExceptionMapper extends ErrorMapper implements ExceptionM
             return switch (status) {
                 case 400 -> new HttpStatusText(ErrorCode.INVALID_PARAMETER, "malformed request");
                 case 401 -> new HttpStatusText(ErrorCode.UNAUTHORIZED, "credentials are missing or wrong");
-                case 403 -> new HttpStatusText(ErrorCode.ACCESS_DENIED, "the user lacks the role for this");
+                case 403 -> new HttpStatusText(ErrorCode.ACCESS_DENIED, "the user lacks the required role");
                 case 404 -> new HttpStatusText(ErrorCode.NOT_FOUND, "no such path");
                 case 405 -> new HttpStatusText(ErrorCode.NOT_ALLOWED, "no such method on this path");
                 case 406 ->
@@ -50,7 +50,7 @@ public final class HttpExceptionMapper extends ErrorMapper implements ExceptionM
                 default ->
                     status < 500
                             ? new HttpStatusText(ErrorCode.INVALID_PARAMETER, "the request is refused")
-                            : new HttpStatusText(ErrorCode.INTERNAL_ERROR, "a fault of the broker");
+                            : new HttpStatusText(ErrorCode.INTERNAL_ERROR, "internal error");
             };
         }
     }

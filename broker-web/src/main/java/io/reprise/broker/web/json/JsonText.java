@@ -119,7 +119,7 @@ public final class JsonText {
             }
             return bytes;
         } catch (IOException brokenOff) {
-            throw StrictJson.unreadable(BODY, "it broke off");
+            throw StrictJson.unreadable(BODY, "it is incomplete");
         }
     }
 

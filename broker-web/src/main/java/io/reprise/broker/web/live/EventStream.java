@@ -109,8 +109,8 @@ final class EventStream implements LiveConnection, WriteListener {
         try {
             write(from, to);
         } catch (IOException | RuntimeException broken) {
-            LOG.log(System.Logger.Level.DEBUG, "a live stream broke off", broken);
-            close("it broke off");
+            LOG.log(System.Logger.Level.DEBUG, "a live stream was interrupted", broken);
+            close("it is incomplete");
         }
     }
 
@@ -175,7 +175,7 @@ final class EventStream implements LiveConnection, WriteListener {
         try {
             toEnd.complete();
         } catch (IllegalStateException | RejectedExecutionException ended) {
-            LOG.log(System.Logger.Level.DEBUG, "the server was first to end a live stream", ended);
+            LOG.log(System.Logger.Level.DEBUG, "the server has already closed the live stream", ended);
         }
     }
 
@@ -200,7 +200,7 @@ final class EventStream implements LiveConnection, WriteListener {
 
     @Override
     public void onError(Throwable broken) {
-        LOG.log(System.Logger.Level.DEBUG, "a live stream broke off", broken);
-        close("it broke off");
+        LOG.log(System.Logger.Level.DEBUG, "a live stream was interrupted", broken);
+        close("it is incomplete");
     }
 }

@@ -75,7 +75,7 @@ public final class LiveStreams implements ServletContextListener {
             ServerContainer container = (ServerContainer) context.getAttribute(ServerContainer.class.getName());
             container.addEndpoint(sockets.endpoint(SOCKET));
         } catch (DeploymentException refused) {
-            throw new IllegalStateException("the server takes no WebSocket at " + SOCKET, refused);
+            throw new IllegalStateException("the server cannot register a WebSocket endpoint at " + SOCKET, refused);
         }
     }
 

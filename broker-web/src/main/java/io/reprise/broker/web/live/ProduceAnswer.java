@@ -34,7 +34,7 @@ record ProduceAnswer(
 
     static ProduceAnswer denied(String subject, String closure) {
         return refused(
-                subject, closure, new BrokerException(ErrorCode.ACCESS_DENIED, "the user lacks the role for this"));
+                subject, closure, new BrokerException(ErrorCode.ACCESS_DENIED, "the user lacks the required role"));
     }
 
     /** Whether the same may be sent again and can't be there twice then. */

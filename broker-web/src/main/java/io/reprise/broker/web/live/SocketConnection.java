@@ -53,8 +53,7 @@ final class SocketConnection implements LiveConnection {
         } catch (RuntimeException fault) {
             LOG.log(System.Logger.Level.ERROR, "a frame of a WebSocket", fault);
             reply(SocketStatus.refused(
-                    fields,
-                    new BrokerException(ErrorCode.INTERNAL_ERROR, "a fault of the broker; its log has the cause")));
+                    fields, new BrokerException(ErrorCode.INTERNAL_ERROR, "internal error; see the server log")));
         }
     }
 
@@ -117,7 +116,7 @@ final class SocketConnection implements LiveConnection {
         if (taken) {
             work.signal();
         } else {
-            close(CloseReason.CloseCodes.VIOLATED_POLICY, "answers are not read");
+            close(CloseReason.CloseCodes.VIOLATED_POLICY, "the client does not read its replies");
         }
     }
 
@@ -141,8 +140,8 @@ final class SocketConnection implements LiveConnection {
             }
             work.signal();
         } catch (RuntimeException broken) {
-            LOG.log(System.Logger.Level.DEBUG, "a WebSocket broke off", broken);
-            close("it broke off");
+            LOG.log(System.Logger.Level.DEBUG, "a WebSocket connection failed", broken);
+            close("it is incomplete");
         }
     }
 

@@ -65,9 +65,9 @@ final class SubjectSocket extends Endpoint {
 
     @Override
     public void onError(Session session, Throwable broken) {
-        LOG.log(System.Logger.Level.DEBUG, "a WebSocket broke off", broken);
+        LOG.log(System.Logger.Level.DEBUG, "a WebSocket connection failed", broken);
         if (connection != null) {
-            connection.close("it broke off");
+            connection.close("it is incomplete");
         }
     }
 
@@ -114,7 +114,7 @@ final class SubjectSocket extends Endpoint {
             try {
                 session.close(new CloseReason(code, shown));
             } catch (IOException gone) {
-                LOG.log(System.Logger.Level.DEBUG, "a WebSocket was gone already", gone);
+                LOG.log(System.Logger.Level.DEBUG, "a WebSocket was already closed", gone);
             }
         }
     }

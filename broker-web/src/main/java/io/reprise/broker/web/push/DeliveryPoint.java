@@ -201,7 +201,7 @@ final class DeliveryPoint {
                     .post(target.request(address, binding.path(), taken), how -> tell(() -> answered(post, how))));
         } catch (RuntimeException fault) {
             LOG.log(System.Logger.Level.ERROR, "message " + taken.msgId() + " can't be posted", fault);
-            failed(post, "can't be made a request: " + fault);
+            failed(post, "cannot be converted to an HTTP request: " + fault);
         }
     }
 
@@ -246,7 +246,7 @@ final class DeliveryPoint {
             post.settle(Outcome.ACCEPT)
                     .whenSettled(services.executor(), outcome -> tell(() -> acknowledged(post, outcome)));
         } catch (BrokerException refused) {
-            failed(post, "taken, and not acknowledged: " + refused.getMessage());
+            failed(post, "accepted by the target, but not acknowledged: " + refused.getMessage());
         }
     }
 
@@ -256,7 +256,7 @@ final class DeliveryPoint {
             post.figures().forEach(PushFigures::acked);
             posts.remove(post);
         } else {
-            failed(post, "taken, and not acknowledged: " + outcome);
+            failed(post, "accepted by the target, but not acknowledged: " + outcome);
         }
     }
 

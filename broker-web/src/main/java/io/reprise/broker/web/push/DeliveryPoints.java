@@ -47,7 +47,7 @@ final class DeliveryPoints {
             broker.vpnNames().forEach(vpn -> wanted.addAll(plans(vpn)));
             follow(wanted);
         } catch (RuntimeException fault) {
-            LOG.log(System.Logger.Level.ERROR, "REST delivery points can't be looked after", fault);
+            LOG.log(System.Logger.Level.ERROR, "cannot refresh the REST delivery points", fault);
         }
     }
 
@@ -58,7 +58,11 @@ final class DeliveryPoints {
             services.board().retain(vpn, there);
             return plans.stream().filter(PointPlan::isEnabled).toList();
         } catch (BrokerException notServed) {
-            LOG.log(System.Logger.Level.DEBUG, "no delivery points of VPN {0}: {1}", vpn, notServed.getMessage());
+            LOG.log(
+                    System.Logger.Level.DEBUG,
+                    "cannot read the delivery points of VPN {0}: {1}",
+                    vpn,
+                    notServed.getMessage());
             return List.of();
         }
     }

@@ -77,7 +77,7 @@ public final class Pushing implements ServletContextListener {
                 current.tick();
             }
         } catch (RuntimeException fault) {
-            LOG.log(System.Logger.Level.ERROR, "REST delivery points can't be looked after", fault);
+            LOG.log(System.Logger.Level.ERROR, "cannot refresh the REST delivery points", fault);
         }
     }
 

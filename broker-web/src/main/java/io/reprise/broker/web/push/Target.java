@@ -110,7 +110,7 @@ final class Target {
                     + " at "
                     + addresses.stream().map(InetAddress::getHostAddress).toList());
         } catch (UnknownHostException unknown) {
-            unreachable("no address of host " + host);
+            unreachable("cannot resolve host " + host);
         }
         return null;
     }
@@ -123,7 +123,7 @@ final class Target {
         if (down) {
             LOG.log(
                     System.Logger.Level.INFO,
-                    "{0} of VPN ''{1}'' is reached again",
+                    "{0} of VPN ''{1}'' is reachable again",
                     view.name().label(),
                     vpn);
         }

@@ -229,7 +229,7 @@ final class HttpConsumer implements DeliveryHandler {
         try {
             receive.answer(taken);
         } catch (RuntimeException fault) {
-            LOG.log(System.Logger.Level.ERROR, "consumer " + key + " can't answer", fault);
+            LOG.log(System.Logger.Level.ERROR, "cannot write the response of consumer " + key, fault);
             notReached(taken);
             receive.refuse(ofFault(fault));
         }
@@ -242,7 +242,7 @@ final class HttpConsumer implements DeliveryHandler {
     }
 
     private static BrokerException ofFault(RuntimeException fault) {
-        return new BrokerException(ErrorCode.INTERNAL_ERROR, "a fault of the broker; its log has the cause", fault);
+        return new BrokerException(ErrorCode.INTERNAL_ERROR, "internal error; see the server log", fault);
     }
 
     /** Messages that could not be written to their client: it has not seen them, and they return uncounted. */

@@ -113,7 +113,7 @@ final class HttpConsumers {
         return new BrokerException(
                 ErrorCode.NOT_FOUND,
                 "consumer " + wanted.id() + " of " + wanted.kind().text() + " '" + wanted.endpoint()
-                        + "' does not exist: it was deleted, was not called for its idleTimeout, or never was");
+                        + "' does not exist; it may have been deleted or exceeded its idleTimeout");
     }
 
     /**
@@ -142,13 +142,13 @@ final class HttpConsumers {
                 }
             } catch (RuntimeException fault) {
                 // The next tick tries again; a timer's task that throws would never run again.
-                LOG.log(System.Logger.Level.ERROR, "consumer " + consumer.key() + " can't be looked after", fault);
+                LOG.log(System.Logger.Level.ERROR, "cannot check the timeouts of consumer " + consumer.key(), fault);
             }
         }
     }
 
     private void endIdle(HttpConsumer idle) {
-        LOG.log(System.Logger.Level.INFO, "consumer {0} was not called for its idleTimeout and ends", idle.key());
+        LOG.log(System.Logger.Level.INFO, "closing consumer {0}, which exceeded its idleTimeout", idle.key());
         try {
             executor.execute(() -> idle.end(notFound(idle.key())));
         } catch (RejectedExecutionException stopping) {

@@ -96,7 +96,8 @@ final class SettleWork {
             }
         }
         if (pending.keySet().stream().anyMatch(message -> held.outcome(message.token()) == Settlement.UNKNOWN)) {
-            throw new BrokerException(ErrorCode.OUTCOME_UNKNOWN, "whether attempts were counted: " + last);
+            throw new BrokerException(
+                    ErrorCode.OUTCOME_UNKNOWN, "cannot confirm that the attempts were counted: " + last);
         }
     }
 

@@ -186,7 +186,10 @@ public record PayloadType(
             return bytes;
         } catch (IOException brokenOff) {
             throw BrokerException.refused(
-                    ErrorCode.PARSE_ERROR, "the request's body", "it broke off", "a body that matches Content-Length");
+                    ErrorCode.PARSE_ERROR,
+                    "the request's body",
+                    "it is incomplete",
+                    "a body that matches Content-Length");
         }
     }
 

@@ -26,7 +26,7 @@ record DomainCheck(SecurityDomain domain) implements CredentialCheck {
                             identity.getPrincipal().getName(), ClientIdentity.IN_SERVER, administrator))
                     : Optional.empty();
         } catch (SecurityException refused) {
-            LOG.log(System.Logger.Level.DEBUG, "user '" + username + "' is not let in", refused);
+            LOG.log(System.Logger.Level.DEBUG, "user '" + username + "' was denied access", refused);
             return Optional.empty();
         } catch (RealmUnavailableException | RuntimeException fault) {
             // Realms over LDAP and JDBC throw what their drivers do. Nobody's password is wrong by that.

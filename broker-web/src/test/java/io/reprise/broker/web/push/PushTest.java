@@ -256,7 +256,7 @@ class PushTest extends PushStage {
 
         eventually(() -> queue.events().contains("accepted 1"));
         assertThat(hook.requests().get(1).header("Reprise-delivery-count")).isEqualTo("2");
-        assertThat(figures(CONSUMER).lastFailureReason()).startsWith("taken, and not acknowledged: ");
+        assertThat(figures(CONSUMER).lastFailureReason()).startsWith("accepted by the target, but not acknowledged: ");
     }
 
     @Test

@@ -23,7 +23,7 @@ class ErrorTableTest {
                     ErrorCode.SUBSCRIPTION_LIMIT,
                     "takes 5,000,000 subscriptions; RoutingTable's own tests set a limit"),
             Map.entry(ErrorCode.TOO_MANY_CONNECTIONS, "takes 10,000 connections; SubscribeTest sets a limit"),
-            Map.entry(ErrorCode.INTERNAL_ERROR, "takes a fault of the broker; HealthTest has one"),
+            Map.entry(ErrorCode.INTERNAL_ERROR, "takes internal error; HealthTest has one"),
             Map.entry(
                     ErrorCode.REPLAY_LOG_QUOTA_EXCEEDED,
                     "takes a log reserved by prepared transactions; see L17TrimmingTest"),

@@ -255,7 +255,8 @@ public final class SessionWork {
     /** Commits the session's transaction. What is not stored is rolled back: its messages are nowhere, its deliveries return counted. */
     public CommitOutcome commit() throws JMSException {
         if (branch.isJoined()) {
-            throw new jakarta.jms.IllegalStateException("the session's work is in a branch; who began that commits it");
+            throw new jakarta.jms.IllegalStateException(
+                    "cannot commit or roll back a session enlisted in an XA transaction");
         }
         WorkUnit unit;
         List<ClientDelivery> deliveries;
