@@ -212,7 +212,10 @@ final class HttpPoster implements AutoCloseable {
 
         private static String text(Exception cause) {
             String message = cause.getMessage();
-            return message == null || message.isBlank() ? cause.getClass().getSimpleName() : message;
+            // The JDK's TLS errors embed the class names of their causes.
+            return message == null || message.isBlank()
+                    ? cause.getClass().getSimpleName()
+                    : message.replaceAll("(\\w+\\.)+\\w+Exception: ", "");
         }
     }
 }

@@ -117,7 +117,7 @@ class ConfigVpnsTest {
             {'msgVpnName':7}                    | 400 | 11 INVALID_PARAMETER | msgVpnName: 7; allowed: text
             {'msgVpnName':'a/b'}                | 400 | 11 INVALID_PARAMETER | VPN name 'a/b'
             {'msgVpnName':'x','colour':'red'}   | 400 | 11 INVALID_PARAMETER | colour = 'red'
-            {'msgVpnName':'other'}              | 400 | 10 ALREADY_EXISTS    | VPN 'other' exists already
+            {'msgVpnName':'other'}              | 400 | 10 ALREADY_EXISTS    | VPN 'other' already exists
             """)
     void refusesToCreateWhatCantBe(String body, int status, String error, String text) {
         Answer answer = server.as("admin").json("POST", VPNS, body);
