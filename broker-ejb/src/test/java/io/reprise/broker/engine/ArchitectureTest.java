@@ -216,6 +216,13 @@ class ArchitectureTest {
     static final ArchRule logsGoThroughTheSystemLogger = NO_CLASSES_SHOULD_USE_JAVA_UTIL_LOGGING;
 
     @ArchTest
+    static final ArchRule logsAreEscaped = noClasses()
+            .that()
+            .doNotHaveSimpleName("SafeLogger")
+            .should()
+            .callMethod(System.class, "getLogger", String.class);
+
+    @ArchTest
     static final ArchRule noPackageIsADumpingGround =
             noClasses().should().resideInAnyPackage("..util..", "..common..", "..dto..", "..impl..", "..helper..");
 

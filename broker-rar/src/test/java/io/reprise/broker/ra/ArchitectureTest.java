@@ -114,6 +114,13 @@ class ArchitectureTest {
     static final ArchRule logsThroughSystemLogger = NO_CLASSES_SHOULD_USE_JAVA_UTIL_LOGGING;
 
     @ArchTest
+    static final ArchRule logsAreEscaped = noClasses()
+            .that()
+            .doNotHaveSimpleName("SafeLogger")
+            .should()
+            .callMethod(System.class, "getLogger", String.class);
+
+    @ArchTest
     static final ArchRule hasNoCycles =
             slices().matching("io.reprise.broker.ra.(**)").should().beFreeOfCycles();
 

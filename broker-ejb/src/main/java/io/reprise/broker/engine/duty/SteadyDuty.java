@@ -3,10 +3,11 @@ package io.reprise.broker.engine.duty;
 import io.reprise.broker.engine.store.FencedException;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.SafeLogger;
 
 /** A duty that never dies: a fault is logged once for each change of its cause, and the next run comes [STYLE 7]. One thread at a time. */
 public final class SteadyDuty implements Runnable {
-    private static final System.Logger LOG = System.getLogger(SteadyDuty.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(SteadyDuty.class);
 
     private final String name;
     private final Duty duty;

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.store;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.store.Vpn;
 import io.reprise.broker.model.vpn.Broker;
@@ -24,7 +25,7 @@ import org.hibernate.jpa.HibernatePersistenceProvider;
  * and closed by the engine, not by a container [LOG.md L29]. Thread-safe.
  */
 public final class Database implements VpnCatalog {
-    private static final System.Logger LOG = System.getLogger(Database.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(Database.class);
     private static final String UNIT = "reprise";
 
     private final DataSource dataSource;

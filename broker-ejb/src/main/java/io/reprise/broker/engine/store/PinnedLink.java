@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.store;
 
+import io.reprise.broker.model.logging.SafeLogger;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -127,8 +128,7 @@ final class PinnedLink {
                 begun.close();
             }
         } catch (RuntimeException failure) {
-            System.getLogger(PinnedLink.class.getName())
-                    .log(System.Logger.Level.DEBUG, "A session could not be closed", failure);
+            SafeLogger.of(PinnedLink.class).log(System.Logger.Level.DEBUG, "A session could not be closed", failure);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.store.AppendResult.Kind;
 import io.reprise.broker.engine.store.Attempt.ChangeFailure;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.store.LogEntry;
 import java.sql.SQLException;
 import java.util.concurrent.CountDownLatch;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * That a row is absent never counts as evidence: the same bytes are sent again until the key answers. One use, committer thread.
  */
 final class SlotContest {
-    private static final System.Logger LOG = System.getLogger(SlotContest.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(SlotContest.class);
     private static final int REFUSALS_UNTIL_CLOSED = 3;
 
     private final PinnedLink link;

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.store;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.store.VpnOwner;
 import java.time.Instant;
@@ -13,7 +14,7 @@ import org.hibernate.StatelessSession;
 
 /** The way from a database to a VPN's store: the row, the liveness lock, the takeover. The opening thread. */
 final class VpnOpening {
-    private static final System.Logger LOG = System.getLogger(VpnOpening.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(VpnOpening.class);
 
     /** A former owner that still lives may fill the slot between the look at the tail and the opening entry. */
     private static final int TAKEOVER_TRIES = 20;

@@ -13,6 +13,7 @@ import io.reprise.broker.model.definition.PlannedChange;
 import io.reprise.broker.model.definition.VpnDefinition;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.vpn.HealthCheck;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * is applied until the next start. A duty, run until it is done; one thread at a time.
  */
 final class BootDefinitions implements Runnable {
-    private static final System.Logger LOG = System.getLogger(BootDefinitions.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(BootDefinitions.class);
     static final String CHECK = "definitions";
 
     private final Path file;

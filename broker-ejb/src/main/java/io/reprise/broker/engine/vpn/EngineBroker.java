@@ -19,6 +19,7 @@ import io.reprise.broker.model.definition.BrokerDefinitions;
 import io.reprise.broker.model.definition.OnConflict;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.management.Events;
 import io.reprise.broker.model.management.PushBoard;
@@ -59,7 +60,7 @@ import org.jspecify.annotations.Nullable;
  * starts it in the background and tries until the database is there, as a server wants it.
  */
 public final class EngineBroker implements Broker {
-    private static final System.Logger LOG = System.getLogger(EngineBroker.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(EngineBroker.class);
     private static final long RETRY_MILLIS = 1_000;
     private static final long HISTORY_SECONDS = 10;
     /** How long committers may take for what they are writing, at a stop. */

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.deliver.DispatchTimer;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.vpn.ThreadPools;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -53,7 +54,7 @@ public record EngineThreads(
         try {
             duties.schedule(task, delayMillis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
-            System.getLogger(EngineThreads.class.getName())
+            SafeLogger.of(EngineThreads.class)
                     .log(System.Logger.Level.DEBUG, "timer refused: the server is stopping", e);
         }
     }

@@ -29,6 +29,7 @@ import io.reprise.broker.engine.routing.TemporaryEndpoints;
 import io.reprise.broker.engine.state.Recovery;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -51,7 +52,7 @@ import java.util.function.Consumer;
  * VPN; ended by its committer or by {@link #close}.
  */
 final class Tenure implements VpnEpoch {
-    private static final System.Logger LOG = System.getLogger(Tenure.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(Tenure.class);
 
     private final VpnStore store;
     private final VpnCore core;

@@ -12,6 +12,7 @@ import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveStatistics;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.vpn.HealthCheck;
 import java.time.Duration;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * across I/O.
  */
 final class VpnLife implements LocalVpn {
-    private static final System.Logger LOG = System.getLogger(VpnLife.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(VpnLife.class);
     private static final long RETRY_MILLIS = 1_000;
 
     private final String vpn;

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.adapter;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.vpn.BrokerLocator;
 import io.reprise.broker.ra.artemis.ArtemisServer;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * reload works [WILDFLY.md 23].
  */
 public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironments {
-    private static final Logger LOG = System.getLogger(RepriseResourceAdapter.class.getName());
+    private static final Logger LOG = SafeLogger.of(RepriseResourceAdapter.class);
 
     private String drainTimeout = "PT30S";
     private @Nullable Running running;

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.environment;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.BrokerLocator;
 import io.reprise.broker.ra.xa.BrokerVpnAccess;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * again until it is there; then it is a plain object, and no bean is called any more. Thread-safe.
  */
 public final class EngineAccess {
-    private static final Logger LOG = System.getLogger(EngineAccess.class.getName());
+    private static final Logger LOG = SafeLogger.of(EngineAccess.class);
     private static final Duration LOOKUP_INTERVAL = Duration.ofMillis(200);
     private static final int COMPLAIN_AFTER_ATTEMPTS = 150;
 

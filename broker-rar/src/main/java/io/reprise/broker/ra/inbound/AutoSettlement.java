@@ -4,6 +4,7 @@ import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.ra.xa.VpnAccess;
@@ -12,7 +13,7 @@ import java.lang.System.Logger.Level;
 
 /** Without a transaction, one by one: acknowledged, durably, after the listener has returned; released if it threw. */
 final class AutoSettlement implements Settlement {
-    private static final Logger LOG = System.getLogger(AutoSettlement.class.getName());
+    private static final Logger LOG = SafeLogger.of(AutoSettlement.class);
 
     private final Receiver receiver;
     private final VpnAccess access;

@@ -4,6 +4,7 @@ import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * acknowledged comes again. One batch is on its way while the next gathers.
  */
 final class DupsOkSettlement implements Settlement {
-    private static final Logger LOG = System.getLogger(DupsOkSettlement.class.getName());
+    private static final Logger LOG = SafeLogger.of(DupsOkSettlement.class);
     private static final int MAX_BATCH = 256;
     private static final long MAX_AGE_NANOS = Duration.ofMillis(100).toNanos();
 

@@ -5,6 +5,7 @@ import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.ActivationState;
 import io.reprise.broker.model.management.ActivationView;
 import io.reprise.broker.model.management.AlarmCode;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * 11]. Thread-safe.
  */
 public final class EndpointActivation implements Activation {
-    private static final Logger LOG = System.getLogger(EndpointActivation.class.getName());
+    private static final Logger LOG = SafeLogger.of(EndpointActivation.class);
     private static final Set<AlarmCode> ALARMS = EnumSet.of(AlarmCode.ACTIVATION_PAUSED, AlarmCode.ACTIVATION_UNBOUND);
 
     private final String name;

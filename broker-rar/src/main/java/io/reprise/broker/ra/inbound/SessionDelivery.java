@@ -7,6 +7,7 @@ import io.reprise.broker.model.consumer.Settler;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.environment.Works;
 import jakarta.resource.spi.UnavailableException;
 import java.lang.System.Logger;
@@ -16,7 +17,7 @@ import java.util.function.Function;
 
 /** One session of an activation. It requests one message at a time, and holds a server thread only while there are messages. */
 final class SessionDelivery implements DeliveryHandler {
-    private static final Logger LOG = System.getLogger(SessionDelivery.class.getName());
+    private static final Logger LOG = SafeLogger.of(SessionDelivery.class);
 
     /** After the last message the thread stays a little: the next one is often near, and changing threads costs more. */
     private static final Duration LINGER = Duration.ofMillis(20);

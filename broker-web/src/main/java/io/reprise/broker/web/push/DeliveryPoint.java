@@ -4,6 +4,7 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.PushFigures;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.vpn.Broker;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * threads; none waits for a target. An administrator set it up, and it may what he may: access rules don't bind it.
  */
 final class DeliveryPoint {
-    private static final System.Logger LOG = System.getLogger(DeliveryPoint.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(DeliveryPoint.class);
 
     private final PointPlan plan;
     private final PushServices services;

@@ -1,6 +1,7 @@
 package io.reprise.broker.web.push;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.management.PushBoard;
 import io.reprise.broker.model.vpn.Broker;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * has started, and when it has stopped, there are none.
  */
 public final class Pushing implements ServletContextListener {
-    private static final System.Logger LOG = System.getLogger(Pushing.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(Pushing.class);
 
     /** How soon a change of the configuration is followed, and how exactly time limits are kept. */
     private static final long TICK_SECONDS = 1;

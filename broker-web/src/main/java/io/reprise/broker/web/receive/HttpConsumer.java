@@ -8,6 +8,7 @@ import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.web.settings.WebSettings;
 import java.time.InstantSource;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * most likely gone. Thread-safe.
  */
 final class HttpConsumer implements DeliveryHandler {
-    private static final System.Logger LOG = System.getLogger(HttpConsumer.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(HttpConsumer.class);
 
     private final ConsumerKey key;
     private final long idleMillis;

@@ -6,6 +6,7 @@ import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.web.settings.WebSettings;
 import java.security.SecureRandom;
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
 
 /** Every consumer over HTTP in this server, as many as there may be. Thread-safe. */
 final class HttpConsumers {
-    private static final System.Logger LOG = System.getLogger(HttpConsumers.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(HttpConsumers.class);
     private static final int ID_BYTES = 18;
 
     private final WebSettings limits;

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.jms.session;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Used by one thread at a time, save {@link #close}; no lock is held while the engine commits.
  */
 public final class SessionWork {
-    private static final System.Logger LOG = System.getLogger(SessionWork.class.getName());
+    private static final System.Logger LOG = SafeLogger.of(SessionWork.class);
 
     private final MessageVpn vpn;
     private final BranchSeat branch;
