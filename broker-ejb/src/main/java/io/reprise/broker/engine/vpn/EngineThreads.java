@@ -6,6 +6,7 @@ import io.reprise.broker.model.vpn.ThreadPools;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
@@ -16,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * @param duties runs the background duties, which may block for the database
  * @param wakeUps runs sessions' wake-ups, which only hand over
  * @param timer has delayed messages offered again
- * @param ownership runs only the ownership checks, which must not wait behind other tasks
+ * @param ownership runs the ownership checks, which must not wait behind other tasks or another VPN's check
  * @param alarms runs tasks that never block, so that alarms are raised while all other threads wait for the database
  */
 public record EngineThreads(
@@ -24,12 +25,23 @@ public record EngineThreads(
         ScheduledExecutorService duties,
         Executor wakeUps,
         DispatchTimer timer,
-        ScheduledExecutorService ownership,
+        OwnershipTimer ownership,
         ScheduledExecutorService alarms) {
+    /** Repeats the ownership check of one VPN. */
+    public interface OwnershipTimer {
+        Repetition start(long intervalMillis, Runnable check);
+    }
+
+    /** Stops a repeated task when it is closed. */
+    public interface Repetition extends AutoCloseable {
+        @Override
+        void close();
+    }
+
     /** Runs all periodic tasks on one pool. */
     public EngineThreads(
             ThreadFactory committers, ScheduledExecutorService duties, Executor wakeUps, DispatchTimer timer) {
-        this(committers, duties, wakeUps, timer, duties, duties);
+        this(committers, duties, wakeUps, timer, (millis, check) -> repeat(duties, millis, check), duties);
     }
 
     /** With the duties' threads for the timer. */
@@ -45,8 +57,19 @@ public record EngineThreads(
                 pools.start("background", ThreadPools.WORKERS),
                 wakeUps,
                 (delayMillis, task) -> after(wakeUps, delayMillis, task),
-                pools.start("ownership", 1),
+                (millis, check) -> repeatOnNewThread(pools.factory(), millis, check),
                 pools.start("alarms", 1));
+    }
+
+    private static Repetition repeat(ScheduledExecutorService executor, long millis, Runnable task) {
+        ScheduledFuture<?> scheduled = executor.scheduleWithFixedDelay(task, 0, millis, TimeUnit.MILLISECONDS);
+        return () -> scheduled.cancel(false);
+    }
+
+    private static Repetition repeatOnNewThread(ThreadFactory factory, long millis, Runnable task) {
+        ThreadPools own = new ThreadPools(factory);
+        own.start("ownership", 1).scheduleWithFixedDelay(task, 0, millis, TimeUnit.MILLISECONDS);
+        return own::close;
     }
 
     /** Nobody misses what waits when the server is stopping. */

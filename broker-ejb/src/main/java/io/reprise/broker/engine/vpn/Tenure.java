@@ -28,6 +28,7 @@ import io.reprise.broker.engine.routing.SubscriptionChanges;
 import io.reprise.broker.engine.routing.TemporaryEndpoints;
 import io.reprise.broker.engine.state.Recovery;
 import io.reprise.broker.engine.store.VpnStore;
+import io.reprise.broker.engine.vpn.EngineThreads.Repetition;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -40,7 +41,6 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -69,6 +69,7 @@ final class Tenure implements VpnEpoch {
     private final AccessWatch access = new AccessWatch();
     private final long foldedEntries;
     private final long recoveredCommitNo;
+    private volatile Repetition ownershipChecks = () -> {};
     private volatile boolean over;
 
     private Tenure(
@@ -143,7 +144,7 @@ final class Tenure implements VpnEpoch {
 
     /** Recovers the VPN from its store. */
     static Tenure recover(VpnStore store, EngineParts parts, CommitCounters counters, CommitListener listener) {
-        try (Heartbeat unused = heartbeat(store, parts.threads(), parts.settings())) {
+        try (Repetition unused = heartbeat(store, parts.threads(), parts.settings())) {
             return new Tenure(store, Recovery.recover(store), parts, counters, listener);
         }
     }
@@ -155,7 +156,7 @@ final class Tenure implements VpnEpoch {
      */
     void start(Consumer<CoreEnd> ended) {
 
-        try (Heartbeat unused = heartbeat(store, threads, settings)) {
+        try (Repetition unused = heartbeat(store, threads, settings)) {
             core.onLive(live);
         }
 
@@ -166,6 +167,7 @@ final class Tenure implements VpnEpoch {
                 end = core.run();
             } finally {
                 over = true;
+                ownershipChecks.close();
                 features.epochEnded(this);
                 live.end("VPN '" + store.vpn() + "' is not served here now");
                 duties.forEach(duty -> duty.cancel(false));
@@ -183,23 +185,17 @@ final class Tenure implements VpnEpoch {
         every(settings.dutyInterval(), "history", live::age);
         every(settings.dutyInterval(), "upload sweep", new UploadSweeper(core));
         every(settings.dutyInterval(), "access", access);
-        every(threads.ownership(), checkInterval(store, settings), "ownership watch", ownershipWatch);
+        ownershipChecks =
+                threads.ownership().start(checkInterval(store, settings).toMillis(), ownershipWatch);
         features.epochStarted(this);
         committer.start();
     }
 
-    private record Heartbeat(ScheduledFuture<?> task) implements AutoCloseable {
-        @Override
-        public void close() {
-            task.cancel(false);
-        }
-    }
-
     /** Keeps the owner's lock during recovery. Otherwise two brokers could keep taking a large VPN from each other. */
-    private static Heartbeat heartbeat(VpnStore store, EngineThreads threads, EngineSettings settings) {
+    private static Repetition heartbeat(VpnStore store, EngineThreads threads, EngineSettings settings) {
         long millis = checkInterval(store, settings).toMillis();
         SteadyDuty check = new SteadyDuty("heartbeat of VPN '" + store.vpn() + "'", store::verifyOwnership);
-        return new Heartbeat(threads.ownership().scheduleWithFixedDelay(check, 0, millis, TimeUnit.MILLISECONDS));
+        return threads.ownership().start(millis, check);
     }
 
     private static Duration checkInterval(VpnStore store, EngineSettings settings) {
@@ -211,13 +207,14 @@ final class Tenure implements VpnEpoch {
     }
 
     private void every(Duration interval, String name, Duty duty) {
-        every(threads.duties(), interval, name, steady(name, duty));
+        every(interval, name, steady(name, duty));
     }
 
-    private Runnable every(ScheduledExecutorService executor, Duration interval, String name, SteadyDuty duty) {
+    private Runnable every(Duration interval, String name, SteadyDuty duty) {
         long millis = interval.toMillis();
         try {
-            ScheduledFuture<?> scheduled = executor.scheduleWithFixedDelay(duty, millis, millis, TimeUnit.MILLISECONDS);
+            ScheduledFuture<?> scheduled =
+                    threads.duties().scheduleWithFixedDelay(duty, millis, millis, TimeUnit.MILLISECONDS);
             duties.add(scheduled);
             if (over) {
                 scheduled.cancel(false);
@@ -242,6 +239,7 @@ final class Tenure implements VpnEpoch {
         }
         String text = "VPN '" + store.vpn() + "' steps down: " + reason;
         LOG.log(System.Logger.Level.ERROR, text);
+        ownershipChecks.close();
         store.interruptAppend();
         core.close(new CommitOutcome.Rejected(ErrorCode.STEPPED_DOWN, text));
     }
@@ -304,7 +302,7 @@ final class Tenure implements VpnEpoch {
 
     @Override
     public Runnable schedule(String name, Duty task) {
-        return every(threads.duties(), settings.dutyInterval(), name, steady(name, task));
+        return every(settings.dutyInterval(), name, steady(name, task));
     }
 
     @Override

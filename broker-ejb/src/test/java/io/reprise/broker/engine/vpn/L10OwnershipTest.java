@@ -84,17 +84,27 @@ class L10OwnershipTest {
             proxy.arm(FaultyProxy.Fault.HOLD_REQUEST);
             try (BrokerNode owner = new BrokerNode(server.url(schema, proxy.port()))) {
                 proxy.awaitHeld();
-                String lastQuery =
-                        "SELECT query_id FROM information_schema.processlist WHERE id = IS_USED_LOCK('reprise:" + schema
-                                + ":default')";
-                long before = number(lastQuery);
-
-                BrokerNode.await("a statement on the lock's connection", () -> number(lastQuery) > before);
+                awaitCheckOfDefaultVpn();
 
                 assertThat(owner.serves("default")).isFalse();
                 proxy.letGo();
                 owner.awaitReady();
             }
+        }
+    }
+
+    @Test
+    void aStalledCheckOfOneVpnDoesNotDelayTheOthers() throws Exception {
+        DatabaseOptions options = BrokerNode.OPTIONS.withAnswerTimeout(BrokerNode.TIMEOUT.multipliedBy(2));
+        try (FaultyProxy proxy = new FaultyProxy(server.port(), schema + ":" + ORDERS);
+                BrokerNode owner = new BrokerNode(server.url(schema, proxy.port()), options).awaitReady()) {
+            owner.broker.createVpn(VpnName.of(ORDERS), VpnSettings.DEFAULTS);
+            proxy.arm(FaultyProxy.Fault.HOLD_REQUEST);
+            proxy.awaitHeld();
+
+            awaitCheckOfDefaultVpn();
+
+            proxy.letGo();
         }
     }
 
@@ -132,6 +142,13 @@ class L10OwnershipTest {
                         () -> first.broker.life(ORDERS).isServedElsewhere());
             }
         }
+    }
+
+    private void awaitCheckOfDefaultVpn() throws SQLException {
+        String lastQuery = "SELECT query_id FROM information_schema.processlist WHERE id = IS_USED_LOCK('reprise:"
+                + schema + ":default')";
+        long before = number(lastQuery);
+        BrokerNode.await("a statement on the lock's connection", () -> number(lastQuery) > before);
     }
 
     private long number(String query) throws SQLException {

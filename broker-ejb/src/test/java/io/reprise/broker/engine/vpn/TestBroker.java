@@ -58,6 +58,7 @@ final class TestBroker implements AutoCloseable {
 
     private TestBroker(String url, Supplier<Database> database, EngineSettings settings, InstantSource clock) {
         this.url = url;
+        EngineThreads shared = new EngineThreads(Thread::new, threads, threads);
         this.broker = EngineBroker.open(
                 database,
                 new EngineThreads(
@@ -68,8 +69,8 @@ final class TestBroker implements AutoCloseable {
                         },
                         threads,
                         threads,
-                        new EngineThreads(Thread::new, threads, threads).timer(),
-                        settings.node().equals(PAUSED) ? new HandDrivenDuties() : threads,
+                        shared.timer(),
+                        settings.node().equals(PAUSED) ? (millis, check) -> () -> {} : shared.ownership(),
                         threads),
                 settings,
                 clock);
