@@ -1,0 +1,58 @@
+package io.reprise.broker.engine.vpn;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.store.FaultyProxy;
+import io.reprise.broker.engine.store.MariaDbServer;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.NullMarked;
+
+/** A JVM that runs a {@link FaultWorkload} and reaches the database through its own proxy. */
+@NullMarked
+final class WorkloadProcess {
+    /** Faults armed here hit statements that carry this process's messages. */
+    final FaultyProxy proxy;
+
+    private final Process process;
+    private final FutureTask<Boolean> reading;
+    private final AtomicInteger stored = new AtomicInteger();
+
+    WorkloadProcess(MariaDbServer server, String schema, String name, FaultLedger ledger) throws IOException {
+        Path log = Files.createDirectories(Path.of("target", "fault-campaign")).resolve(name + ".log");
+        proxy = new FaultyProxy(server.port(), name + "-");
+        process = ChildJvm.start(FaultWorkload.class, server.url(schema, proxy.port()), name, log.toString());
+        reading = new FutureTask<>(
+                () -> process.inputReader(StandardCharsets.UTF_8).lines().forEach(line -> {
+                    if (ledger.add(line) == FaultLedger.Event.STORED) {
+                        stored.incrementAndGet();
+                    }
+                }),
+                true);
+        new Thread(reading, "ledger-" + name).start();
+    }
+
+    /** How many of its publishes have been confirmed. */
+    int stored() {
+        return stored.get();
+    }
+
+    void signal(String name) throws IOException, InterruptedException {
+        assertThat(new ProcessBuilder("/bin/sh", "-c", "kill -" + name + " " + process.pid())
+                        .start()
+                        .waitFor())
+                .isZero();
+    }
+
+    /** Kills the process and reads the rest of its ledger lines, which {@link Process#destroyForcibly} would discard. */
+    void kill() throws IOException, InterruptedException, ExecutionException {
+        process.toHandle().destroyForcibly();
+        reading.get();
+        proxy.close();
+    }
+}
