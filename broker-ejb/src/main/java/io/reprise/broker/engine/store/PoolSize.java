@@ -33,10 +33,10 @@ public record PoolSize(int connections, boolean assumed) {
     static PoolSize ofServer() {
         MBeanServer server = ManagementFactory.getPlatformMBeanServer();
         try {
-            // WildFly logs an error for a direct read of a resource that it does not have yet.
-            ObjectName datasource = new ObjectName(DATASOURCE);
-            if (server.isRegistered(datasource)
-                    && server.getAttribute(datasource, "maxPoolSize") instanceof Integer size) {
+            // WildFly logs an error for each read of its model while it boots.
+            String state = String.valueOf(server.getAttribute(new ObjectName("jboss.root:type=state"), "ProcessState"));
+            if (!state.equalsIgnoreCase("starting")
+                    && server.getAttribute(new ObjectName(DATASOURCE), "maxPoolSize") instanceof Integer size) {
                 return new PoolSize(size, false);
             }
         } catch (JMException | RuntimeException unavailable) {
