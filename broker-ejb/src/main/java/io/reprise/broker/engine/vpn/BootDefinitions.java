@@ -86,6 +86,11 @@ final class BootDefinitions implements Runnable {
             document = read;
             apply(read);
         } catch (BrokerException refusal) {
+            if (refusal.code().retryable()) {
+                // The broker is starting or has no database, which is logged elsewhere.
+                tell(false, String.valueOf(refusal.getMessage()));
+                return;
+            }
             // A text that can't be read stays so; the rest may go the next time.
             done = document == null;
             failed(String.valueOf(refusal.getMessage()));
