@@ -55,7 +55,7 @@ final class AmqpConnection {
         proton.sessionOpenHandler(session -> session.closeHandler(this::onEnd).open())
                 .senderOpenHandler(this::onConsumer)
                 .receiverOpenHandler(this::onProducer)
-                .closeHandler(closed -> onClose())
+                .closeHandler(closed -> commits.afterAll(this::onClose))
                 .open();
     }
 

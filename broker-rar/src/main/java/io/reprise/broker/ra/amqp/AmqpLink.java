@@ -57,6 +57,7 @@ abstract class AmqpLink<L extends Link<L>> {
         return !stopped
                 && wire.isOpen()
                 && proton.isLocallyOpen()
+                && proton.getConnection().isRemotelyOpen()
                 && proton.getEngine().isRunning();
     }
 

@@ -9,6 +9,7 @@ import jakarta.jms.InvalidDestinationRuntimeException;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSSecurityRuntimeException;
 import jakarta.jms.TemporaryTopic;
 import java.util.List;
 import java.util.stream.Stream;
@@ -121,5 +122,27 @@ final class RemoteTopicTest extends AmqpFixture {
 
         assertThat(text(consumer)).isEqualTo("next");
         assertThat(subscriptions()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"#P2P/QUE/orders", "#P2P/>", "#P2P*/>", "#P2P/>?snapshot=true"})
+    void aSubscriptionCannotReadWhatIsSentToQueues(String filter) {
+        JMSContext context = shop();
+        JmsTopic reserved = new JmsTopic(filter);
+
+        assertThatThrownBy(() -> context.createConsumer(reserved)).isInstanceOf(JMSSecurityRuntimeException.class);
+        assertThatThrownBy(() -> context.createDurableConsumer(reserved, "copy"))
+                .isInstanceOf(JMSSecurityRuntimeException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {">", "*/>", "#*/>", "#P2*/>"})
+    void wildcardsDoNotReachQueues(String filter) {
+        JMSContext context = context();
+        JMSConsumer consumer = context.createConsumer(new JmsTopic(filter));
+
+        context.createProducer().send(orders, "private");
+
+        assertThat(consumer.receiveNoWait()).isNull();
     }
 }
