@@ -7,6 +7,7 @@ import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRange;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Counts what a replay would do [spec 2.2]. One thread; reads all heads of the log. */
@@ -28,6 +29,9 @@ public final class ReplayCounting {
         ReplayRange range = locator.range(order.fromMsgId(), throughMsgId);
         ReplaySelection selection = new ReplaySelection(core, endpoint, endpoint.attracts());
         long removed = onEndpoint(endpoint);
+        Map<Long, Integer> aliases = core.atBoundary(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
+                .map(EndpointState::aliasesByRoot)
+                .orElse(Map.of()));
         long matching = 0;
         long removedLogged = 0;
         long from = 0;
@@ -37,6 +41,9 @@ public final class ReplayCounting {
             for (MessageSlot slot : page.slots()) {
                 boolean inRange = slot.msgId() > order.fromMsgId() && slot.msgId() <= throughMsgId;
                 matching += inRange && selection.selects(slot) ? 1 : 0;
+                // A retried message has a new id, but a replay can deliver its logged original.
+                int retried = aliases.getOrDefault(slot.msgId(), 0);
+                removedLogged += retried > 0 && selection.selects(slot) ? retried : 0;
             }
             removedLogged += removed == 0 ? 0 : onEndpoint(endpoint, page.slots());
             from = page.scannedThroughMsgId();

@@ -4,7 +4,9 @@ import io.reprise.broker.engine.state.BacklogRoles.Role;
 import io.reprise.broker.engine.state.UnitKey.DroppedBacklogKey;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -167,6 +169,16 @@ final class Backlogs {
         TreeSet<Integer> numbers = new TreeSet<>();
         roles.with(Role.LIVE).forEach(number -> of(number).forEachLane(numbers::add));
         return numbers.stream().mapToInt(Integer::intValue).toArray();
+    }
+
+    Map<Long, Integer> liveAliasesByRoot() {
+        Map<Long, Integer> aliases = new HashMap<>();
+        backlogs.forEach((number, backlog) -> backlog.notes().all().forEach((msgId, note) -> {
+            if (note.rootMsgId() != 0 && contains(Role.LIVE, number, msgId)) {
+                aliases.merge(note.rootMsgId(), 1, Integer::sum);
+            }
+        }));
+        return aliases;
     }
 
     void forEachPresented(PresentedVisitor each) {

@@ -159,6 +159,11 @@ public final class EndpointState {
         return backlogs.note(generation, msgId).rootMsgId();
     }
 
+    /** Counts the messages that were moved or copied here, by the id of the original. */
+    public Map<Long, Integer> aliasesByRoot() {
+        return backlogs.liveAliasesByRoot();
+    }
+
     /** Messages of the priority may be presented up to this id without a word [LOG.md L24]. */
     public long horizon(int priority) {
         return horizons.reserved(priority);

@@ -26,6 +26,8 @@ import io.reprise.broker.model.management.RetryResult;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
@@ -143,6 +145,23 @@ class MessageActionsTest {
         assertThat(again.redelivered()).isFalse();
         assertThat(again.deadLetter()).isEmpty();
         assertThat(again.expirationMillis()).isEqualTo(broker.clock.millis() + 60_000);
+    }
+
+    @Test
+    void aReplayPreviewFindsARetriedMessageInTheLog() {
+        broker.createQueue("q", onceOnly(), "q");
+        broker.publish("q", "before the log");
+        ReplayLogs.enable(broker);
+        broker.publish("q", "logged");
+        failAll("q");
+        messages(DMQ).retry("");
+
+        var preview = broker.administration
+                .replays()
+                .preview(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+
+        assertThat(preview.removedMsgs()).isEqualTo(2);
+        assertThat(preview.removedNotLoggedMsgs()).isEqualTo(1);
     }
 
     @Test
