@@ -78,7 +78,7 @@ class ConfigurationTest {
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_PARAMETER))
                 .hasMessageContaining("reprise.engine.publishTimeout = 'soon'; allowed: 1–600000 ms")
                 .hasMessageContaining("reprise.engine.intakeSize = 1; allowed: 1024–1048576 KiB")
-                .hasMessageContaining("reprise.engine.cachesize = '5'; allowed: no such attribute")
+                .hasMessageContaining("reprise.engine.cachesize = '5'; allowed: only attributes")
                 .hasMessageNotContaining("ownerSilence");
     }
 

@@ -118,6 +118,6 @@ final class DefinitionEntry {
     void refuseRest() {
         rest.forEach((name, value) -> problem(
                 ErrorCode.INVALID_PARAMETER,
-                name + " = " + ErrorText.value(name, value) + "; allowed: no such attribute here"));
+                name + " = " + ErrorText.value(name, value) + "; allowed: only known attributes"));
     }
 }

@@ -70,7 +70,7 @@ public enum ErrorCode {
             SempStatus.UNAUTHORIZED,
             403,
             Retry.NO,
-            "The authenticated user lacks the role or permission."),
+            "The user lacks a role or permission, or the request's origin is not allowed."),
     SUBSCRIPTION_LIMIT(
             "subscription-limit",
             REQUEST,

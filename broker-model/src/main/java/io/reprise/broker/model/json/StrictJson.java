@@ -12,6 +12,7 @@ import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import jakarta.json.stream.JsonParser;
 import jakarta.json.stream.JsonParserFactory;
+import jakarta.json.stream.JsonParsingException;
 import java.io.StringReader;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
@@ -21,6 +22,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads JSON that comes from outside, strictly: one object, UTF-8, no name twice, nothing after it. Stateless. */
@@ -28,6 +31,27 @@ public final class StrictJson {
     private static final JsonParserFactory PARSERS = Json.createParserFactory(Map.of());
     private static final JsonReaderFactory READERS =
             Json.createReaderFactory(Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE));
+
+    private static final Pattern CHARACTER_CODE = Pattern.compile("^Unexpected char (-?\\d{1,5})");
+    private static final Map<String, String> TOKENS = Map.of(
+            "CURLYOPEN",
+            "'{'",
+            "CURLYCLOSE",
+            "'}'",
+            "SQUAREOPEN",
+            "'['",
+            "SQUARECLOSE",
+            "']'",
+            "COMMA",
+            "','",
+            "COLON",
+            "':'",
+            "STRING",
+            "string",
+            "NUMBER",
+            "number",
+            "EOF",
+            "end of input");
 
     private StrictJson() {}
 
@@ -59,9 +83,28 @@ public final class StrictJson {
             return readOnce(json);
         } catch (BrokerException refusal) {
             throw refusal;
+        } catch (JsonParsingException malformed) {
+            throw unreadable(what, json.isBlank() ? "it is empty" : describe(String.valueOf(malformed.getMessage())));
         } catch (RuntimeException malformed) { // the reader throws a plain one where text nests too deep
             throw unreadable(what, malformed.getMessage());
         }
+    }
+
+    /** Replaces the parser's character codes and token names. The input is not quoted, because it may hold a secret. */
+    private static String describe(String message) {
+        String text = CHARACTER_CODE.matcher(message).replaceFirst(match -> {
+            int code = Integer.parseInt(match.group(1));
+            return Matcher.quoteReplacement(
+                    code < 0
+                            ? "unexpected EOF"
+                            : (code > ' ' && code <= '~' ? "unexpected '%c'" : "unexpected U+%04X").formatted(code));
+        });
+        for (Map.Entry<String, String> token : TOKENS.entrySet()) {
+            text = text.replace(token.getKey(), token.getValue());
+        }
+        return text.replace("Invalid token=", "unexpected ")
+                .replaceFirst("\\(line no=(\\d+), column no=(\\d+), offset=-?\\d+\\)", "line $1, column $2")
+                .replaceFirst("\\. Expected tokens are: \\[(.*)]", ", expected $1");
     }
 
     /** As plain values, in its order: Boolean, Long or BigDecimal, String, null, lists and maps of these. */

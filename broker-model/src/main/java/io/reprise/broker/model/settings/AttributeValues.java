@@ -58,7 +58,7 @@ public final class AttributeValues {
 
     private AttributeProblem problem(@Nullable Attribute<?> attribute, String name, @Nullable Object json) {
         String allowed = attribute == null
-                ? "no such attribute of a " + list.ofWhat()
+                ? "only attributes of a " + list.ofWhat()
                 : attribute.allowed() + ErrorText.quotesHint(json, literal -> attribute.read(literal) != null);
         Object shown = attribute != null && attribute.isSecret() ? ErrorText.HIDDEN : json;
         return new AttributeProblem(ErrorCode.INVALID_PARAMETER, name, shown, allowed);

@@ -76,7 +76,7 @@ class EndpointSettingsTest {
                         .rejectMsgToSender())
                 .isEqualTo(RejectToSender.WHEN_ENABLED);
         assertThatThrownBy(() -> TOPIC_ENDPOINT.with(Map.of("maxMsgSpoolUsage", 1)))
-                .hasMessageContaining("maxMsgSpoolUsage = 1; allowed: no such attribute of a topic endpoint");
+                .hasMessageContaining("maxMsgSpoolUsage = 1; allowed: only attributes of a topic endpoint");
         assertThatThrownBy(
                         () -> TOPIC_ENDPOINT.with(Map.of("rejectMsgToSenderOnDiscardBehavior", "when-queue-enabled")))
                 .hasMessageContaining("allowed: never, when-topic-endpoint-enabled, always");
@@ -88,7 +88,7 @@ class EndpointSettingsTest {
         assertThat(TOPIC_ENDPOINT.toMap()).contains(entry("selector", ""));
         assertThat(QUEUE.selector()).isEmpty();
         assertThatThrownBy(() -> QUEUE.with(Map.of("selector", "a = 1")))
-                .hasMessageContaining("selector = 'a = 1'; allowed: no such attribute of a queue");
+                .hasMessageContaining("selector = 'a = 1'; allowed: only attributes of a queue");
     }
 
     @Test
@@ -168,7 +168,7 @@ class EndpointSettingsTest {
                 .hasMessage("settings of a queue: maxBindCount = 10001; allowed: 0–10000"
                         + " | ingressEnabled = 'yes'; allowed: true, false"
                         + " | maxMsgSize = null; allowed: 0–30000000 bytes"
-                        + " | colour = 'red'; allowed: no such attribute of a queue");
+                        + " | colour = 'red'; allowed: only attributes of a queue");
     }
 
     @Test
@@ -208,7 +208,7 @@ class EndpointSettingsTest {
                         e -> assertThat(e.code()).isEqualTo(ErrorCode.NOT_SUPPORTED))
                 .hasMessageContaining("deliveryCountEnabled");
         assertThatThrownBy(() -> TOPIC_ENDPOINT.with(Map.of("partitionRebalanceDelay", 5)))
-                .hasMessageContaining("no such attribute of a topic endpoint");
+                .hasMessageContaining("only attributes of a topic endpoint");
     }
 
     @ParameterizedTest
@@ -239,7 +239,8 @@ class EndpointSettingsTest {
         assertThatThrownBy(() -> QUEUE.with(Map.of("redeliveryEnabled", false, "maxRedeliveryCount", 3)))
                 .hasMessageContaining("maxRedeliveryCount = 3; allowed: 0 with redeliveryEnabled = false");
         assertThatThrownBy(() -> QUEUE.with(Map.of("maxRedelivery", 0, "redeliveryEnabled", false)))
-                .hasMessageContaining("maxRedelivery = 0; allowed: 1, as implied by redeliveryEnabled and maxRedeliveryCount");
+                .hasMessageContaining(
+                        "maxRedelivery = 0; allowed: 1, as implied by redeliveryEnabled and maxRedeliveryCount");
     }
 
     @Test

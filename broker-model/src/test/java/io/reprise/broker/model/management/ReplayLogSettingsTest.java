@@ -40,7 +40,7 @@ class ReplayLogSettingsTest {
         assertThatThrownBy(() -> ReplayLogSettings.DEFAULTS.with(Map.of("maxSpoolUsage", -1, "maxMsgSpoolUsage", 1)))
                 .hasMessageContaining("settings of a replay log")
                 .hasMessageContaining("maxSpoolUsage = -1; allowed: 0–6000000 MB")
-                .hasMessageContaining("maxMsgSpoolUsage = 1; allowed: no such attribute of a replay log");
+                .hasMessageContaining("maxMsgSpoolUsage = 1; allowed: only attributes of a replay log");
     }
 
     @ParameterizedTest

@@ -61,7 +61,7 @@ public final class ConfigBody {
 
     /** There is nothing else to be said of such an object. */
     public void refuseRest(String ofWhat) {
-        rest.forEach((name, value) ->
-                problems.refuse(name, ErrorText.value(name, value), "no such attribute of a " + ofWhat));
+        rest.forEach(
+                (name, value) -> problems.refuse(name, ErrorText.value(name, value), "only attributes of a " + ofWhat));
     }
 }

@@ -124,6 +124,8 @@ class ConfigEndpointsTest {
             {'queueName':'q'                                  | 27 PARSE_ERROR        | the request's body
             {'queueName':'q'} {}                              | 27 PARSE_ERROR        | the request's body
             {'queueName':'q','queueName':'r'}                 | 27 PARSE_ERROR        | the request's body
+            {'queueName':'q',}                                | 27 PARSE_ERROR        | at line 1, column 18, expected string
+            // comment                                        | 27 PARSE_ERROR        | unexpected '/' at line 1, column 1
             ['queueName']                                     | 27 PARSE_ERROR        | it does not begin with {
             q                                                 | 27 PARSE_ERROR        | the request's body
             """)

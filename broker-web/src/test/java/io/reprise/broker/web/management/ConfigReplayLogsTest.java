@@ -94,8 +94,8 @@ class ConfigReplayLogsTest {
             POST  |      | {'replayLogName':'b','msgVpnName':'else'}    | 11 INVALID_PARAMETER  | msgVpnName: 'else'
             PATCH | /all | {'replayLogName':'b'}                        | 11 INVALID_PARAMETER  | replayLogName: 'b'; allowed: 'all'
             PATCH | /all | {'maxSpoolUsage':6000001}                    | 11 INVALID_PARAMETER  | allowed: 0–6000000 MB
-            PATCH | /all | {'maxMsgSpoolUsage':1}                       | 11 INVALID_PARAMETER  | no such attribute of a replay log
-            PUT   | /all | {'maxMsgSpoolUsage':1}                       | 11 INVALID_PARAMETER  | no such attribute of a replay log
+            PATCH | /all | {'maxMsgSpoolUsage':1}                       | 11 INVALID_PARAMETER  | only attributes of a replay log
+            PUT   | /all | {'maxMsgSpoolUsage':1}                       | 11 INVALID_PARAMETER  | only attributes of a replay log
             PATCH | /no  | {}                                           | 6 NOT_FOUND           | replay log 'no' of VPN 'default'
             """)
     void refusesABadBodyByNameAndChangesNothing(String method, String path, String body, String error, String text) {
@@ -189,7 +189,7 @@ class ConfigReplayLogsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             {}                                                | 228 MISSING_PARAMETER | topicFilterSubscription is missing
             {'topicFilterSubscription':''}                    | 11 INVALID_PARAMETER  | filter ''
-            {'topicFilterSubscription':'a','queueName':'q'}   | 11 INVALID_PARAMETER  | queueName: q; allowed: no such attribute of a topic filter subscription
+            {'topicFilterSubscription':'a','queueName':'q'}   | 11 INVALID_PARAMETER  | queueName: q; allowed: only attributes of a topic filter subscription
             {'topicFilterSubscription':'a','replayLogName':'b'} | 11 INVALID_PARAMETER | replayLogName: 'b'; allowed: 'all'
             {'topicFilterSubscription':'b'}                   | 10 ALREADY_EXISTS     | 'b'
             """)
