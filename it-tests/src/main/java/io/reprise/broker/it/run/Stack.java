@@ -61,6 +61,8 @@ final class Stack {
         out.println();
         out.println("Reprise is running. User " + ADMIN.name() + ", password " + ADMIN.password());
         out.println("  console     " + root + "/console/");
+        out.println("  cli         REPRISE_URL=" + root + " REPRISE_USER=" + ADMIN.name() + " REPRISE_PASSWORD="
+                + ADMIN.password() + " broker-ear/target/server/reprise status");
         out.println("  health      " + root + "/health");
         out.println("  metrics     " + root + "/metrics");
         out.println("  queues      " + root + "/SEMP/v2/monitor/msgVpns/default/queues");
