@@ -30,16 +30,20 @@ record UrlEscaper(HttpHandler next) implements HttpHandler {
                     "malformed request: invalid UTF-8 in the URL's path; allowed: percent-encoded UTF-8, such as %C3%A4 for ä");
             return;
         }
-        boolean decoded = exchange.getConnection()
-                .getUndertowOptions()
-                .get(UndertowOptions.ALLOW_UNESCAPED_CHARACTERS_IN_URL, false);
+        var options = exchange.getConnection().getUndertowOptions();
+        boolean lenient = options.get(UndertowOptions.ALLOW_UNESCAPED_CHARACTERS_IN_URL, false);
+        boolean decoded = lenient && options.get(UndertowOptions.DECODE_URL, true);
         if (!exchange.isHostIncludedInRequestURI()) {
-            exchange.setRequestURI(escape(path, decoded ? DECODED : ILLEGAL, StandardCharsets.UTF_8));
+            exchange.setRequestURI(
+                    decoded
+                            ? escape(path, DECODED, StandardCharsets.UTF_8)
+                            : escape(path, ILLEGAL, StandardCharsets.ISO_8859_1));
         }
-        if (ILLEGAL.matcher(exchange.getQueryString()).find()) {
+        boolean illegalQuery = ILLEGAL.matcher(exchange.getQueryString()).find();
+        if (illegalQuery) {
             exchange.setQueryString(escape(exchange.getQueryString(), ILLEGAL, StandardCharsets.ISO_8859_1));
         }
-        if (decoded) {
+        if (decoded || (lenient && illegalQuery)) {
             // Servlets get this form, and Jakarta REST would decode it a second time.
             exchange.setDecodedQueryString(exchange.getQueryString());
         }

@@ -88,6 +88,7 @@ public record ServerConfiguration(
         }
         if (replace) {
             parts.addAll(SetupScript.read().replaceCommands());
+            parts.add(resource("reprise-lenient-urls.cli"));
         }
         parts.add(resource("slim.cli"));
         if (microProfileHealth) {

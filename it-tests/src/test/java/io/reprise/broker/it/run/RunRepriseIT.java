@@ -9,11 +9,16 @@ import io.reprise.broker.it.process.JavaProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,13 +51,51 @@ class RunRepriseIT {
                 .redirectErrorStream(true)
                 .start();
         List<String> shown = prices.inputReader(UTF_8).lines().toList();
-        interrupt(second);
+        try {
+            assertAcceptsUnescapedUrls(second.said());
+        } finally {
+            interrupt(second);
+        }
         assertDemonstration(second.said());
         assertThat(shown).hasSize(5).contains("/Stocks/NYSE/IBM Mar 1 2010: 125.55");
         assertThat(second.said()).anyMatch(line -> line.matches("  AMQP +amqp://127.0.0.1:[1-9]\\d*"));
         assertThat(second.said())
                 .contains("messages from earlier runs replayed to the late joiner: 1708")
                 .anyMatch(line -> line.startsWith("Reprise is running. User admin, password "));
+    }
+
+    private static void assertAcceptsUnescapedUrls(List<String> output) throws IOException {
+        Matcher cli = Pattern.compile(":(\\d+)/reprise REPRISE_USER=admin REPRISE_PASSWORD=(\\S+)")
+                .matcher(String.join("\n", output));
+        assertThat(cli.find()).isTrue();
+        String credentials = Base64.getEncoder().encodeToString(("admin:" + cli.group(2)).getBytes(UTF_8));
+        String queues = "/SEMP/v2/config/msgVpns/default/queues";
+        String[][] exchanges = {
+            {"PUT /reprise" + queues + "/Bär%20a+%252F", "\"queueName\":\"Bär a+%2F\""},
+            {"GET " + queues + "?where=maxBindCount>1,queueName==Bär+*%25*", "\"queueName\":\"Bär a+%2F\""},
+            {"PUT " + queues + "/B%C3%A4r%20a+%252F/subscriptions/t;v=2%3F%2F>", "\"t;v=2?/>\""},
+            {"PUT " + queues + "/B%E4r", "invalid UTF-8"},
+            {"GET /reprise/rest/consume?subject=/B%E4r", "UTF-8"},
+            {"GET /reprise/rest/subscribe?subject=/a&vpn=%C3%A4%2541", "'ä%41'"},
+            {"GET " + queues + "?where=queueName==*%20a%2B%252F", "\"queueName\":\"Bär a+%2F\""},
+            {"GET " + queues + "?where=100%", " 400 "}
+        };
+        SoftAssertions softly = new SoftAssertions();
+        for (String[] exchange : exchanges) {
+            try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(cli.group(1)))) {
+                String body = exchange[0].startsWith("PUT")
+                        ? "Content-Type: application/json\r\nContent-Length: 2\r\n\r\n{}"
+                        : "\r\n";
+                socket.getOutputStream()
+                        .write((exchange[0] + " HTTP/1.0\r\nHost: localhost\r\nAuthorization: Basic " + credentials
+                                        + "\r\n" + body)
+                                .getBytes(UTF_8));
+                softly.assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
+                        .as(exchange[0])
+                        .contains(exchange[1]);
+            }
+        }
+        softly.assertAll();
     }
 
     private static void assertDemonstration(List<String> output) {
