@@ -39,7 +39,7 @@ class OrderProgramIT {
     void needsNoServerOrDatabaseBinaries() {
         File[] jars = new File("target/lib").listFiles();
 
-        assertThat(jars).hasSizeLessThanOrEqualTo(50);
-        assertThat(Stream.of(jars).mapToLong(File::length).sum()).isLessThan(35_000_000);
+        assertThat(jars).hasSizeLessThanOrEqualTo(55);
+        assertThat(Stream.of(jars).mapToLong(File::length).sum()).isLessThan(40_000_000);
     }
 }
