@@ -1,0 +1,29 @@
+package io.reprise.broker.engine.cluster;
+
+import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.vpn.Caller;
+
+/** Encodes the identity by which the owner checks access. The VPN is always that of the link. */
+public final class CallerCodec {
+    private CallerCodec() {}
+
+    public static WireWriter write(WireWriter out, Caller caller) {
+        ClientIdentity client = caller.client();
+        if (client == null) {
+            return out.writeByte(0);
+        }
+        return out.writeByte(1)
+                .writeString(client.username())
+                .writeString(client.address())
+                .writeByte(client.administrator() ? 1 : 0);
+    }
+
+    public static Caller read(WireReader in, Link link) {
+        if (in.readByte() == 0) {
+            return Caller.management(link.vpnName());
+        }
+        return Caller.client(link.vpnName(), new ClientIdentity(in.readString(), in.readString(), in.readByte() == 1));
+    }
+}

@@ -1,0 +1,41 @@
+package io.reprise.broker.engine.cluster;
+
+import io.reprise.broker.model.message.WireReader;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/**
+ * One end of a connection between a node and one ownership epoch of a VPN. Frames of any size arrive in the order of the calls, across
+ * all services. Only {@link #call} blocks, so each service bounds what it has outstanding. Thread-safe.
+ */
+public interface Link {
+    String vpnName();
+
+    long epoch();
+
+    /** Returns the name of the node at the other end. */
+    String peerNode();
+
+    boolean isOpen();
+
+    /** Queues a one-way frame. It is dropped if the link has ended. */
+    void send(ServiceId service, byte[] frame);
+
+    /**
+     * Queues a request, without a time limit. The result completes on a thread that must not block. It fails with the other end's
+     * {@code BrokerException}, with {@link NotExecutedException}, or with {@code OUTCOME_UNKNOWN} if the link ended after it was sent.
+     */
+    CompletableFuture<WireReader> request(ServiceId service, byte[] frame);
+
+    /** Sends a request and waits, uninterruptibly, for its answer or the end of the link. Throws the failures of {@link #request}. */
+    WireReader call(ServiceId service, byte[] frame);
+
+    /** Returns the handler of the given type at this end. Not available while the handlers are being created. */
+    <T> T handler(Class<T> type);
+
+    /** Returns an executor for work that may block. It starts threads as needed. */
+    Executor workers();
+
+    /** Ends the link at both ends. */
+    void end(String reason);
+}

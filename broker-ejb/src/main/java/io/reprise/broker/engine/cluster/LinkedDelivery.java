@@ -1,0 +1,33 @@
+package io.reprise.broker.engine.cluster;
+
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.PendingOutcome;
+import org.jspecify.annotations.Nullable;
+
+/** A delivery that arrived over a link, and can be settled only over that link. */
+public interface LinkedDelivery extends Delivery {
+    Link link();
+
+    /** Returns the number that identifies the delivery on its link. */
+    long handle();
+
+    /** Implements {@code MessageVpn.fail}. */
+    PendingOutcome fail();
+
+    /** Implements {@code MessageVpn.reject}. */
+    PendingOutcome reject();
+
+    /** Reports the outcome of a unit that acknowledged or prepared this delivery, before its sender learns it. Must not block. */
+    void acknowledged(CommitOutcome outcome);
+
+    /** The owner's deliveries on one link, implemented by a {@link LinkHandler}. Thread-safe, and never blocks. */
+    interface Table {
+        /** Returns the engine's delivery; null rejects the unit with {@code DELIVERY_LOST}. Called in frame order. */
+        @Nullable
+        Delivery find(long handle);
+
+        /** Reports the outcome of a unit that acknowledged or prepared the delivery, before the answer is sent. */
+        void acknowledged(long handle, CommitOutcome outcome);
+    }
+}

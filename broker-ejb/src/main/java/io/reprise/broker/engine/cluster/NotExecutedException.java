@@ -1,0 +1,13 @@
+package io.reprise.broker.engine.cluster;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+
+/** A request had no effect because its link or owner was ending. It can be repeated at the next owner. */
+public final class NotExecutedException extends BrokerException {
+    private static final long serialVersionUID = 1L;
+
+    public NotExecutedException(String message) {
+        super(ErrorCode.VPN_STARTING, message);
+    }
+}

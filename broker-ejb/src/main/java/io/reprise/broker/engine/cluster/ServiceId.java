@@ -1,0 +1,9 @@
+package io.reprise.broker.engine.cluster;
+
+/** The services that share a link. The ordinal is part of the protocol. */
+public enum ServiceId {
+    SEND,
+    DELIVERY,
+    MANAGEMENT,
+    LIVE
+}
