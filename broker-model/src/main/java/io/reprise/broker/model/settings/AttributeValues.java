@@ -19,6 +19,11 @@ public final class AttributeValues {
         this.values = values;
     }
 
+    /** Returns the attributes to which these values belong. */
+    public AttributeList declaration() {
+        return list;
+    }
+
     /**
      * These with a JSON object's attributes changed.
      *

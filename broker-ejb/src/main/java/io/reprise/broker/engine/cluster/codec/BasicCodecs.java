@@ -1,0 +1,171 @@
+package io.reprise.broker.engine.cluster.codec;
+
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.ReplayLogAttributes;
+import io.reprise.broker.model.management.VpnAttributes;
+import io.reprise.broker.model.message.MalformedWireException;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageCodec;
+import io.reprise.broker.model.message.PublisherStamp;
+import io.reprise.broker.model.message.TypedValues;
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.settings.AttributeList;
+import io.reprise.broker.model.settings.AttributeValues;
+import io.reprise.broker.model.topic.TopicFilter;
+import java.lang.reflect.Type;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.transaction.xa.Xid;
+import org.jspecify.annotations.Nullable;
+
+/** The codecs that cannot be derived from a declaration: JDK values, and the model's values that are not plain records. */
+final class BasicCodecs {
+    private static final ValueCodec<String> TEXT = new ValueCodec<>(BasicCodecs::writeText, BasicCodecs::readText);
+    private static final ValueCodec<Long> LONG = new ValueCodec<>(WireWriter::writeSigned, WireReader::readSigned);
+    private static final Map<String, AttributeList> ATTRIBUTES = Stream.of(
+                    Stream.of(VpnAttributes.ALL, ReplayLogAttributes.ALL),
+                    Arrays.stream(EndpointKind.values())
+                            .map(kind ->
+                                    EndpointSettings.defaults(kind).values().declaration()),
+                    Arrays.stream(ObjectKind.values()).map(ObjectKind::attributes))
+            .flatMap(lists -> lists)
+            .collect(Collectors.toMap(AttributeList::ofWhat, list -> list));
+
+    private final Map<Type, ValueCodec<?>> codecs = new HashMap<>();
+
+    private BasicCodecs() {}
+
+    static Map<Type, ValueCodec<?>> all() {
+        BasicCodecs basic = new BasicCodecs();
+        basic.addJdkValues();
+        basic.addModelValues();
+        return basic.codecs;
+    }
+
+    private void addJdkValues() {
+        codecs.put(String.class, TEXT);
+        codecs.put(Long.class, LONG);
+        codecs.put(long.class, LONG);
+        for (Class<Integer> type : List.of(int.class, Integer.class)) {
+            add(type, (out, value) -> out.writeVarInt(value), WireReader::readVarInt);
+        }
+        for (Class<Boolean> type : List.of(boolean.class, Boolean.class)) {
+            add(type, (out, value) -> out.writeByte(value ? 1 : 0), in -> in.readByte() != 0);
+        }
+        add(byte[].class, WireWriter::writeBytes, WireReader::readBytes);
+        add(
+                Instant.class,
+                (out, time) -> out.writeSigned(time.getEpochSecond()).writeVarInt(time.getNano()),
+                in -> Instant.ofEpochSecond(in.readSigned(), in.readVarInt()));
+        add(
+                Duration.class,
+                (out, time) -> out.writeSigned(time.getSeconds()).writeVarInt(time.getNano()),
+                in -> Duration.ofSeconds(in.readSigned(), in.readVarInt()));
+        add(
+                OptionalLong.class,
+                (out, value) -> LONG.writeNullable(out, value.isPresent() ? value.getAsLong() : null),
+                in -> in.readByte() == 0 ? OptionalLong.empty() : OptionalLong.of(in.readSigned()));
+        add(Object.class, BasicCodecs::writeJson, BasicCodecs::readJson);
+    }
+
+    private void addModelValues() {
+        add(Message.class, BasicCodecs::writeMessage, BasicCodecs::readMessage);
+        add(AttributeValues.class, BasicCodecs::writeAttributes, BasicCodecs::readAttributes);
+        add(Xid.class, BasicCodecs::writeXid, BasicCodecs::readXid);
+        add(BranchId.class, BasicCodecs::writeXid, BasicCodecs::readXid);
+        add(
+                TopicFilter.class,
+                (out, filter) -> out.writeByte(filter.isException() ? 1 : 0).writeString(filter.text()),
+                in -> in.readByte() == 0
+                        ? TopicFilter.ofDirectSubscriber(in.readString())
+                        : TopicFilter.of(in.readString()));
+        add(
+                BrokerException.class,
+                (out, error) -> writeText(
+                        ValueCodec.of(ErrorCode.class).write(out, error.code()), String.valueOf(error.getMessage())),
+                in -> new BrokerException(ValueCodec.of(ErrorCode.class).read(in), readText(in)));
+    }
+
+    private <T> void add(Class<T> type, BiConsumer<WireWriter, T> writer, Function<WireReader, T> reader) {
+        codecs.put(type, new ValueCodec<>(writer, reader));
+    }
+
+    /** Writes UTF-16 units, because invalid names and the errors that quote them may contain unpaired surrogates. */
+    private static void writeText(WireWriter out, String text) {
+        out.writeVarInt(text.length());
+        for (int i = 0; i < text.length(); i++) {
+            out.writeVarInt(text.charAt(i));
+        }
+    }
+
+    private static String readText(WireReader in) {
+        char[] text = new char[in.readCount()];
+        for (int i = 0; i < text.length; i++) {
+            text[i] = (char) in.readVarInt();
+        }
+        return new String(text);
+    }
+
+    /** A member declared as {@code Object} holds a JSON scalar. */
+    private static void writeJson(WireWriter out, Object value) {
+        TypedValues.writeList(out, List.of(value));
+    }
+
+    private static Object readJson(WireReader in) {
+        List<@Nullable Object> values = TypedValues.readList(in);
+        Object value = values.size() == 1 ? values.get(0) : null;
+        if (value == null) {
+            throw new MalformedWireException("Expected one scalar value");
+        }
+        return value;
+    }
+
+    /** The stored format omits the publisher's username, which the owner needs to detect duplicates. */
+    private static void writeMessage(WireWriter out, Message message) {
+        PublisherStamp publisher = message.publisher();
+        TEXT.writeNullable(
+                out.writeBytes(MessageCodec.encode(message)), publisher == null ? null : publisher.username());
+    }
+
+    private static Message readMessage(WireReader in) {
+        Message message = MessageCodec.decode(in.readBytes());
+        String username = TEXT.readNullable(in);
+        return username == null ? message : message.of(username);
+    }
+
+    /** Omits defaults, so that a node of an older version accepts settings that leave newer attributes unchanged. */
+    private static void writeAttributes(WireWriter out, AttributeValues values) {
+        Map<String, Object> changed = values.toStoredMap();
+        values.declaration().defaults().toStoredMap().forEach(changed::remove);
+        TypedValues.writeMap(out.writeString(values.declaration().ofWhat()), changed);
+    }
+
+    private static AttributeValues readAttributes(WireReader in) {
+        return DerivedCodecs.named(AttributeList.class, ATTRIBUTES, in.readString())
+                .defaults()
+                .with(TypedValues.readMap(in));
+    }
+
+    private static void writeXid(WireWriter out, Xid xid) {
+        out.writeInt(xid.getFormatId()).writeBytes(xid.getGlobalTransactionId()).writeBytes(xid.getBranchQualifier());
+    }
+
+    private static BranchId readXid(WireReader in) {
+        return new BranchId(in.readInt(), in.readBytes(), in.readBytes());
+    }
+}
