@@ -10,8 +10,8 @@ import org.wildfly.plugin.tools.server.ServerManager;
 
 /**
  * Makes the server's own broker ready: queues; enough connections and threads for every sender and session; and a session's own
- * transactions in its managed connections. Else it stays as the server ships it: a durable journal, by libaio where that is
- * found, and paging to disk for a queue of more than 10 MB; but one queue never pages within a measurement.
+ * transactions in its managed connections. No queue pages, except the one that
+ * measures paging. {@code bench.journalTimeout} sets the journal buffer timeout, in nanoseconds.
  */
 final class ArtemisSetup {
     private static final long NO_PAGING_BELOW_BYTES = 1L << 30;
@@ -24,10 +24,10 @@ final class ArtemisSetup {
     }
 
     void run() {
-        ModelNode unpaged =
-                Operations.createAddOperation(address("address-setting", "jms.queue." + BenchRow.UNPAGED_QUEUE));
-        unpaged.get("max-size-bytes").set(NO_PAGING_BELOW_BYTES);
-        management.call(unpaged);
+        Long timeout = Long.getLong("bench.journalTimeout");
+        if (timeout != null) {
+            write(server(), "journal-buffer-timeout", new ModelNode(timeout));
+        }
         write(address("pooled-connection-factory", "activemq-ra"), "max-pool-size", new ModelNode(ENOUGH));
         write(address("pooled-connection-factory", "activemq-ra"), "allow-local-transactions", new ModelNode(true));
         write(server(), "thread-pool-max-size", new ModelNode(ENOUGH));
@@ -36,6 +36,11 @@ final class ArtemisSetup {
                 "global-client-thread-pool-max-size",
                 new ModelNode(ENOUGH));
         for (String queue : BenchRow.queues()) {
+            if (!queue.equals(BenchRow.PUBLISH_QUEUE)) {
+                ModelNode unpaged = Operations.createAddOperation(address("address-setting", "jms.queue." + queue));
+                unpaged.get("max-size-bytes").set(NO_PAGING_BELOW_BYTES);
+                management.call(unpaged);
+            }
             ModelNode add = Operations.createAddOperation(address("jms-queue", queue));
             add.get("entries").add(jndiName(queue));
             management.call(add);

@@ -34,6 +34,7 @@ final class BenchArchive {
         return ShrinkWrap.create(WebArchive.class, peer.application())
                 .addClasses(
                         CountingBean.class,
+                        InsertingBean.class,
                         LimitedSender.class,
                         Load.class,
                         Load.Step.class,
@@ -66,6 +67,9 @@ final class BenchArchive {
         for (int count : sessions) {
             beans.append(bean(queueWith(count), "Container", peer.activation(queueWith(count), count)));
         }
+        if (peer != Peer.MACHINERY) {
+            beans.append(bean(BenchRow.XA_QUEUE, "Container", peer.activation(BenchRow.XA_QUEUE, 15)));
+        }
         if (peer == Peer.REPRISE) {
             beans.append(bean(DUPS_OK_QUEUE, "Bean", dupsOk()));
         }
@@ -93,7 +97,11 @@ final class BenchArchive {
                       <activation-config>
                 %s      </activation-config>
                     </message-driven>
-                """.formatted(queue, CountingBean.class.getName(), transactions, text(properties));
+                """.formatted(
+                        queue,
+                        (queue.equals(BenchRow.XA_QUEUE) ? InsertingBean.class : CountingBean.class).getName(),
+                        transactions,
+                        text(properties));
     }
 
     private static String text(Map<String, String> properties) {

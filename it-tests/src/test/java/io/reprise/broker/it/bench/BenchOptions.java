@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param rounds {@code bench.rounds}: how often each row is measured with each broker
  * @param window {@code bench.seconds}: how long each time
  * @param rows {@code bench.rows}: names or beginnings of names, comma between them; empty for all
+ * @param exact {@code bench.exact}: whether {@code rows} holds whole names only
  * @param peers {@code bench.peers}: {@code reprise}, {@code artemis} or, if empty, both
  * @param ahead {@code bench.ahead}: how many messages senders may be ahead of receivers
  * @param replayed {@code bench.replayed}: how many messages the log holds that is replayed
@@ -25,6 +26,7 @@ record BenchOptions(
         int rounds,
         Duration window,
         List<String> rows,
+        boolean exact,
         List<Peer> peers,
         int ahead,
         int replayed,
@@ -38,6 +40,7 @@ record BenchOptions(
                 Integer.getInteger("bench.rounds", 4),
                 Duration.ofSeconds(Integer.getInteger("bench.seconds", 4)),
                 list("bench.rows"),
+                Boolean.getBoolean("bench.exact"),
                 Stream.of(Peer.REPRISE, Peer.ARTEMIS)
                         .filter(peer -> peers.isEmpty() || peers.contains(peer.label()))
                         .toList(),
@@ -66,7 +69,7 @@ record BenchOptions(
     }
 
     boolean wants(String row) {
-        return rows.isEmpty() || rows.stream().anyMatch(row::startsWith);
+        return rows.isEmpty() || rows.stream().anyMatch(exact ? row::equals : row::startsWith);
     }
 
     private static List<String> list(String property) {

@@ -28,7 +28,8 @@ record BenchRow(String name, int senders, int messages, int sessions, String que
     static final BenchRow DUPS_OK = new BenchRow("mdb-15-dups-ok", 20, 1, 15, BenchArchive.DUPS_OK_QUEUE);
 
     private static final Set<String> LOGGED = Set.of("publish-16", "publish-64", "batch-1", "mdb-15");
-    private static final String PUBLISH_QUEUE = "bench-publish";
+    static final String XA_QUEUE = "bench-xa";
+    static final String PUBLISH_QUEUE = "bench-publish";
 
     static List<BenchRow> all() {
         List<BenchRow> rows = new ArrayList<>();
@@ -42,12 +43,13 @@ record BenchRow(String name, int senders, int messages, int sessions, String que
             // As many senders as sessions, and a third more: the beans never wait for them.
             rows.add(new BenchRow("mdb-" + sessions, sessions * 4 / 3, 1, sessions, BenchArchive.queueWith(sessions)));
         }
+        rows.add(new BenchRow("mdb-15-xa", 20, 1, 15, XA_QUEUE));
         return rows;
     }
 
     /** Every queue that a row uses. */
     static List<String> queues() {
-        List<String> queues = new ArrayList<>(List.of(PUBLISH_QUEUE, UNPAGED_QUEUE));
+        List<String> queues = new ArrayList<>(List.of(PUBLISH_QUEUE, UNPAGED_QUEUE, XA_QUEUE));
         SESSIONS.forEach(sessions -> queues.add(BenchArchive.queueWith(sessions)));
         return queues;
     }

@@ -1,6 +1,7 @@
 package io.reprise.broker.it.bench;
 
 import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.server.ApplicationDatasource;
 import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.server.ServerSettings;
@@ -53,12 +54,19 @@ final class BenchServer implements AutoCloseable {
     }
 
     /** Starts database and server on fresh data and deploys what there is to deploy. */
-    static BenchServer start(Path folder, BenchOptions options) throws IOException {
+    static BenchServer start(Path folder, BenchOptions options) throws IOException, SQLException {
         EmbeddedMariaDb database = EmbeddedMariaDb.start(options.database(Files.createTempDirectory("reprise-bench")));
         WildFlyServer server = WildFlyServer.create(ServerSettings.in(folder.resolve("server"))
-                .withConfiguration(ServerConfiguration.reprise().withArtemis())
+                .withConfiguration(ServerConfiguration.reprise()
+                        .withArtemis()
+                        .with(new ApplicationDatasource(
+                                InsertingBean.DATASOURCE,
+                                ApplicationDatasource.Kind.XA,
+                                database.jdbcUrl(),
+                                database.user(),
+                                database.password())))
                 .withDatabase(database)
-                .withJavaOptions("-Xms2g", "-Xmx2g")
+                .withJavaOptions("-Xms2g", "-Xmx2g", "-XX:+AlwaysPreTouch", "-XX:+UseTransparentHugePages")
                 .withProperties(BenchOptions.engineKeys())
                 .withMdbPool(64)
                 .withUser(USER));
@@ -76,7 +84,13 @@ final class BenchServer implements AutoCloseable {
         }
     }
 
-    private void deploy(BenchOptions options) {
+    private void deploy(BenchOptions options) throws SQLException {
+        try (Connection connection = database.connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE DATABASE orders");
+            statement.execute(
+                    "CREATE TABLE " + InsertingBean.TABLE + " (id BIGINT AUTO_INCREMENT PRIMARY KEY, sent BIGINT)");
+        }
         if (options.peers().contains(Peer.ARTEMIS)) {
             new ArtemisSetup(server.management()).run();
             server.management().deploy(BenchArchive.of(Peer.ARTEMIS, BenchRow.SESSIONS));

@@ -114,6 +114,7 @@ public final class BrokerBenchmark {
             if (options.wants(row.name())) {
                 rows.add(row);
             }
+            row.unpaged().filter(unpaged -> options.wants(unpaged.name())).ifPresent(rows::add);
         }
         return rows;
     }
@@ -130,11 +131,7 @@ public final class BrokerBenchmark {
         }
         for (Peer peer : turns) {
             note(row, peer, measured(round, row, peer));
-            if (peer == Peer.ARTEMIS && row.unpaged().isPresent()) {
-                BenchRow unpaged = row.unpaged().get();
-                note(unpaged, peer, measured(round, unpaged, peer));
-            }
-            if (peer == Peer.REPRISE && row.sessions() > 0) {
+            if (peer == Peer.REPRISE && row.sessions() > 0 && options.wants(row.name() + "-limited")) {
                 measureLimited(row, round);
             }
         }
@@ -179,15 +176,11 @@ public final class BrokerBenchmark {
         return measured;
     }
 
-    /** Reprise never pages: its figure stands beside both of Artemis's. */
     private void note(BenchRow row, Peer peer, Measured measured) {
         report.add(row.name(), "messages/s", peer, measured.perSecond());
         if (row.showsLatency()) {
             report.add(row.name() + "-p50", "µs", peer, measured.p50Micros());
             report.add(row.name() + "-p99", "µs", peer, measured.p99Micros());
-        }
-        if (peer == Peer.REPRISE) {
-            row.unpaged().ifPresent(other -> note(other, peer, measured));
         }
     }
 

@@ -1,0 +1,32 @@
+package io.reprise.broker.it.bench;
+
+import jakarta.annotation.Resource;
+import jakarta.ejb.EJBException;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+
+/** Inserts one row per message through an XA datasource, which makes each transaction a two-phase commit. */
+public class InsertingBean implements MessageListener {
+    static final String DATASOURCE = "Orders";
+    static final String TABLE = "orders.received";
+
+    @Resource(lookup = "java:jboss/datasources/" + DATASOURCE)
+    private DataSource orders;
+
+    @Override
+    public void onMessage(Message message) {
+        try (Connection connection = orders.getConnection();
+                PreparedStatement insert = connection.prepareStatement("INSERT INTO " + TABLE + " (sent) VALUES (?)")) {
+            insert.setLong(1, message.getJMSTimestamp());
+            insert.executeUpdate();
+        } catch (SQLException | JMSException failure) {
+            throw new EJBException(failure);
+        }
+        Received.HERE.add();
+    }
+}
