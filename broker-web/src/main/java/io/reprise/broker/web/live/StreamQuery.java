@@ -28,7 +28,7 @@ record StreamQuery(String vpn, long origin, List<TopicFilter> filters, StreamSta
 
     /** @throws io.reprise.broker.model.error.BrokerException if it is refused */
     static StreamQuery read(HttpServletRequest request, BrokerSource source) {
-        RequestTarget.requireUtf8(request.getQueryString());
+        RequestTarget.requireUtf8("query", request.getQueryString());
         SubjectQuery query = SubjectQuery.ofSeveral(parameters(request), PARAMETERS);
         List<String> subjects = query.subjects();
         List<TopicFilter> filters = subjects.stream()

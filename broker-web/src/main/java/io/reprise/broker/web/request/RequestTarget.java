@@ -32,7 +32,7 @@ public final class RequestTarget implements ContainerRequestFilter {
         URI uri = request.getUriInfo().getRequestUri();
         String path = uri.getRawPath();
         String query = uri.getRawQuery();
-        requireUtf8(query);
+        requireUtf8("query", query);
         String server = uri.getScheme() + "://" + uri.getRawAuthority();
         String target = path.replace(";", "%3B") + (query == null ? "" : "?" + query);
         if (request.getProperty(AT_ROOT) instanceof String context) {
@@ -44,18 +44,18 @@ public final class RequestTarget implements ContainerRequestFilter {
     }
 
     /**
-     * Checks the percent-encoding of a query; the server checks the path itself. The error does not quote the query, which may hold a token.
+     * Checks the percent-encoding of a path or query. The error does not quote the text, which may hold a token.
      *
      * @throws BrokerException INVALID_PARAMETER
      */
-    public static void requireUtf8(@Nullable String raw) {
+    public static void requireUtf8(String part, @Nullable String raw) {
         for (Matcher escapes = ESCAPES.matcher(raw == null ? "" : raw); escapes.find(); ) {
             try {
                 StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(ESCAPE.parseHex(escapes.group())));
             } catch (CharacterCodingException invalid) {
                 throw BrokerException.refused(
                         ErrorCode.INVALID_PARAMETER,
-                        "the URL's query",
+                        "the URL's " + part,
                         "invalid UTF-8 at offset " + escapes.start(),
                         "percent-encoded UTF-8, such as %C3%A4 for ä");
             }

@@ -1,13 +1,14 @@
 package io.reprise.broker.web.undertow;
 
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.web.request.RequestTarget;
 import io.undertow.UndertowOptions;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
-import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Percent-encodes the characters that the listener lets through but {@link java.net.URI}, and so Jakarta REST, rejects. */
@@ -22,17 +23,15 @@ record UrlEscaper(HttpHandler next) implements HttpHandler {
     @Override
     public void handleRequest(HttpServerExchange exchange) throws Exception {
         String path = exchange.getRequestURI();
-        if (exchange.getRequestPath().contains("\uFFFD")
-                && !path.toUpperCase(Locale.ROOT).contains("%EF%BF%BD")) {
-            Refusals.send(
-                    exchange,
-                    ErrorCode.INVALID_PARAMETER,
-                    "malformed request: invalid UTF-8 in the URL's path; allowed: percent-encoded UTF-8, such as %C3%A4 for ä");
-            return;
-        }
         var options = exchange.getConnection().getUndertowOptions();
         boolean lenient = options.get(UndertowOptions.ALLOW_UNESCAPED_CHARACTERS_IN_URL, false);
         boolean decoded = lenient && options.get(UndertowOptions.DECODE_URL, true);
+        try {
+            requireUtf8(path, decoded);
+        } catch (BrokerException invalid) {
+            Refusals.send(exchange, invalid.code(), "malformed request: " + invalid.getMessage());
+            return;
+        }
         if (!exchange.isHostIncludedInRequestURI()) {
             exchange.setRequestURI(
                     decoded
@@ -48,6 +47,16 @@ record UrlEscaper(HttpHandler next) implements HttpHandler {
             exchange.setDecodedQueryString(exchange.getQueryString());
         }
         next.handleRequest(exchange);
+    }
+
+    /** A listener that decodes has already replaced invalid bytes. */
+    private static void requireUtf8(String path, boolean decoded) {
+        if (!decoded) {
+            RequestTarget.requireUtf8("path", escape(path, ILLEGAL, StandardCharsets.ISO_8859_1));
+        } else if (path.contains("\uFFFD")) {
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER, "the URL's path", "invalid UTF-8", "percent-encoded UTF-8");
+        }
     }
 
     private static String escape(String text, Pattern characters, Charset charset) {

@@ -42,7 +42,7 @@ public record ServerConfiguration(
         this(prepared, artemis, microProfileHealth, datasources, false);
     }
 
-    /** Reprise with {@code reprise.mode=replace}, for unmodified applications. Deploy the broker before them. */
+    /** Reprise with {@code reprise.mode=replace}, for unmodified applications. Deploy the broker before them. URLs may have unescaped characters. */
     public static ServerConfiguration replacingArtemis() {
         return new ServerConfiguration(true, true, false, List.of(), true);
     }

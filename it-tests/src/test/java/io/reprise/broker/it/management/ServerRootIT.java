@@ -9,6 +9,10 @@ import io.reprise.broker.it.suite.SharedBroker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -78,7 +82,7 @@ class ServerRootIT {
 
     @Test
     void keepsNamesIntactOnAListenerThatAllowsUnescapedCharacters() {
-        int port = addLenientListener();
+        int port = addListener("allow-unescaped-characters-in-url", new ModelNode(true));
         String name = "Bär 5%/a#b";
         Api.createQueue(name);
 
@@ -91,18 +95,45 @@ class ServerRootIT {
         }
     }
 
+    @Test
+    void refusesInvalidUtf8BesideAReplacementCharacterOrAfterASemicolon() {
+        Api.createQueue("utf8");
+
+        for (String topic : List.of("%EF%BF%BD%E4", "t;v=%E4")) {
+            assertThat(raw(Api.root().getPort(), "PUT /" + Api.QUEUES + "/utf8/subscriptions/" + topic))
+                    .contains(" 400 ", "invalid UTF-8");
+        }
+        assertThat(raw(Api.root().getPort(), "PUT /" + Api.QUEUES + "/utf8/subscriptions/%EF%BF%BD"))
+                .contains(" 200 ");
+    }
+
+    @Test
+    void namesItsOwnLimitOnAListenerThatAllowsLargerBodies() throws Exception {
+        int port = addListener("max-post-size", new ModelNode(1L << 30));
+        HttpRequest request = HttpRequest.newBuilder(URI.create(
+                        "http://" + Api.root().getHost() + ":" + port + "/reprise/rest/v1/default/TOPIC/large"))
+                .header("Authorization", as("admin").authorization())
+                .POST(HttpRequest.BodyPublishers.ofByteArray(new byte[40_000_000]))
+                .build();
+
+        HttpResponse<String> answer = HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+
+        assertThat(answer.statusCode()).isEqualTo(413);
+        assertThat(answer.body()).contains("message-too-big", "30000000");
+    }
+
     /** The listener stays, because removing it would require a reload. */
-    private static int addLenientListener() {
+    private static int addListener(String attribute, ModelNode value) {
         int port = FreePort.any();
         ModelNode binding = Operations.createAddOperation(
-                Operations.createAddress("socket-binding-group", "standard-sockets", "socket-binding", "lenient"));
+                Operations.createAddress("socket-binding-group", "standard-sockets", "socket-binding", attribute));
         binding.get("port").set(port);
         binding.get("fixed-port").set(true);
         SharedBroker.management().call(binding);
         ModelNode listener = Operations.createAddOperation(Operations.createAddress(
-                "subsystem", "undertow", "server", "default-server", "http-listener", "lenient"));
-        listener.get("socket-binding").set("lenient");
-        listener.get("allow-unescaped-characters-in-url").set(true);
+                "subsystem", "undertow", "server", "default-server", "http-listener", attribute));
+        listener.get("socket-binding").set(attribute);
+        listener.get(attribute).set(value);
         SharedBroker.management().call(listener);
         return port;
     }

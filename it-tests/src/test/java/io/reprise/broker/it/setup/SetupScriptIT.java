@@ -56,7 +56,9 @@ class SetupScriptIT {
         greet();
         assertThat(ShippedServer.artemisCounter("Greetings", "messages-added")).isZero();
         assertThat(server.configuration()).noneMatch(line -> line.contains(installation.databasePassword()));
+        installation.online("reprise-lenient-urls.cli").assertSuccess();
         enableBearerTokens();
+        installation.online("reprise-lenient-urls-undo.cli").assertSuccess();
 
         installation.online("reprise-bearer-undo.cli").assertSuccess();
         manage(management -> management.call(Operations.createOperation("undeploy", APPLICATION)));
