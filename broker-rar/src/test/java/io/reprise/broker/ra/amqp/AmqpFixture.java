@@ -51,6 +51,7 @@ abstract class AmqpFixture {
             new HashMap<>(Map.of("reprise.wire.amqp.enabled", true, "reprise.wire.amqp.port", 0));
     private final List<AutoCloseable> clients = new ArrayList<>();
     private @Nullable WireServer server;
+    int portOffset;
 
     @AfterEach
     void stop() throws Exception {
@@ -78,7 +79,11 @@ abstract class AmqpFixture {
                     .checkedBy((user, password) ->
                             password.equals("secret") ? Optional.of(ClientIdentity.inServer(user)) : Optional.empty());
             WireHost host = new WireHost(
-                    Thread::new, 0, WireHost.plain(Thread::new).sslContexts(), suspended::get, InstantSource.system());
+                    Thread::new,
+                    portOffset,
+                    WireHost.plain(Thread::new).sslContexts(),
+                    suspended::get,
+                    InstantSource.system());
             server = WireProtocols.start(broker.broker(), WireSettings.read(settings), host);
         }
         return server;

@@ -118,10 +118,11 @@ final class ListenerAccessTest extends AmqpFixture {
     }
 
     @Test
-    void aBusyPortIsAlarmedAndRetried() throws IOException {
+    void aBusyPortWithTheServersOffsetIsAlarmedAndRetried() throws IOException {
         Alarms alarms = broker.broker().shared(Alarms.class, Alarms::new);
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            set("amqp.port", taken.getLocalPort());
+            portOffset = 100;
+            set("amqp.port", taken.getLocalPort() - portOffset);
             assertThat(server().listener(Protocol.AMQP)).isEmpty();
             assertThat(alarms.holds(AlarmCode.LISTENER_DOWN, "default", "amqp")).isTrue();
         }

@@ -15,6 +15,8 @@ import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,8 +118,9 @@ class AmqpSystemIT extends AmqpSuite {
     }
 
     @Test
-    void theTlsListenerOpensOnceItsElytronContextExists() throws Exception {
+    void theTlsListenersOpenOnceTheirElytronContextExists() throws Exception {
         Map<String, String> properties = new HashMap<>(Listeners.onFreePort("amqps"));
+        properties.putAll(Listeners.onFreePort("mqtts"));
         properties.put("reprise.wire.sslContext", "amqp");
         properties.forEach((name, value) -> add(Map.of("value", value), "system-property", name));
         try (JMSContext before = factory("amqp", "").createContext()) {
@@ -133,18 +136,43 @@ class AmqpSystemIT extends AmqpSuite {
         await().until(() ->
                 SharedBroker.client().alarms("listener-down").toString().contains("server-ssl-context 'amqp'"));
 
-        String trust = "?transport.trustStoreLocation=" + createSslContext() + "&transport.trustStorePassword="
-                + STORE_PASSWORD;
+        Path store = createSslContext();
+        String trust = "?transport.trustStoreLocation=" + store + "&transport.trustStorePassword=" + STORE_PASSWORD;
 
         try (JMSContext context = factory("amqps", trust).createContext()) {
             JmsQueue queue = createQueue("amqp.tls");
             context.createProducer().send(queue, "x".repeat(200_000));
-            assertThat(text(context.createConsumer(queue))).hasSize(200_000);
+            JMSConsumer consumer = context.createConsumer(queue);
+            assertThat(text(consumer)).hasSize(200_000);
+
+            SharedBroker.client().subscribe("amqp.tls", "secure/topic");
+            publishOverMqtts(store, "secure/topic", "hello");
+            assertThat(text(consumer)).isEqualTo("hello");
         }
         JmsConnectionFactory plainText =
                 new JmsConnectionFactory("amqp://" + Listeners.uri("amqps").getAuthority());
         assertThatThrownBy(plainText::createConnection).isInstanceOf(JMSException.class);
         await().until(() -> Files.readString(SharedBroker.log()).contains("This port requires TLS"));
+    }
+
+    private static void publishOverMqtts(Path trustStore, String topic, String text) throws Exception {
+        KeyStore keys = KeyStore.getInstance(trustStore.toFile(), STORE_PASSWORD.toCharArray());
+        Path pem = Files.writeString(
+                folder.resolve("server.pem"),
+                "-----BEGIN CERTIFICATE-----\n"
+                        + Base64.getMimeEncoder()
+                                .encodeToString(keys.getCertificate("mykey").getEncoded())
+                        + "\n-----END CERTIFICATE-----\n");
+        String command =
+                "mosquitto_pub -V 5 -q 1 -h 127.0.0.1 -p %d --cafile %s -u %s -P %s -t %s -m %s -D publish payload-format-indicator 1";
+        outputOf(start(command.formatted(
+                        Listeners.uri("mqtts").getPort(),
+                        pem.getFileName(),
+                        USER,
+                        SuiteUsers.password(USER),
+                        topic,
+                        text)
+                .split(" ")));
     }
 
     /** Returns the key store, which lives as long as the server does. */
