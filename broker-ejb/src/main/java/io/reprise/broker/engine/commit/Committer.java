@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The one thread that changes a VPN's durable state: takes what waits, decides, writes it as one row, and only then applies
- * it, tells delivery, and settles. While one entry is being written the next gathers; it never waits for more. Runs until its
+ * it, tells delivery, and settles. While one entry is being written the next gathers ({@link GroupCommit}). Runs until its
  * intake is closed or it can't go on.
  */
 final class Committer implements Runnable {
@@ -97,6 +97,7 @@ final class Committer implements Runnable {
     public void run() {
         boolean goesOn = true;
         while (goesOn) {
+            intake.awaitCallers();
             intake.awaitWork(parked.restNanos(System.nanoTime()));
             goesOn = !intake.isOver() && busy();
         }
@@ -274,6 +275,7 @@ final class Committer implements Runnable {
         long began = System.nanoTime();
         AppendResult result = store.append(entry);
         long nanos = System.nanoTime() - began;
+        intake.group().written(draft.callers(), intake.size(), entry.bodyBytes(), nanos);
         return finish(result, entry, head, draft, () -> {
             counters.committed(head, draft.duplicates().size());
             listener.applied(head, dispatch::label);

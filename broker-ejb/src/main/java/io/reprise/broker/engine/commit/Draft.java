@@ -16,9 +16,9 @@ import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.LoggedIndex.Cut;
 import io.reprise.broker.engine.state.VpnState;
-import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -60,11 +60,13 @@ public final class Draft {
     private final List<EncodedMessage> duplicates = new ArrayList<>(0);
     private final List<Included> included = new ArrayList<>();
     private final List<EngineDelivery> marked = new ArrayList<>();
-    private final WireWriter body = new WireWriter(8192);
+    private final List<byte[]> contents = new ArrayList<>();
+    private int bodyBytes;
     private @Nullable CommitOutcome failure;
     private long nextMsgId;
     private int entryBytes;
     private int promotedBytes;
+    private int callers;
     private boolean sealed;
     private long addedBytes;
     private long loggedCount;
@@ -128,6 +130,11 @@ public final class Draft {
         return included.size();
     }
 
+    /** Returns how many of its operations have a waiting caller. */
+    int callers() {
+        return callers;
+    }
+
     /** Whether so many bytes more still fit; an entry takes its first operation whatever its size. */
     boolean hasRoomFor(int bytes, int maxBytes) {
         return !sealed && (entryBytes == 0 || (long) entryBytes + bytes <= maxBytes);
@@ -160,6 +167,7 @@ public final class Draft {
 
     public void include(Operation operation, CommitOutcome outcome) {
         included.add(new Included(operation, outcome));
+        callers += operation.hasWaitingCaller() ? 1 : 0;
         entryBytes += operation.entryBytes();
     }
 
@@ -253,8 +261,9 @@ public final class Draft {
 
     /** Puts bytes into the entry's body; where they are. */
     public BodyLocation append(byte[] content, int crc32c) {
-        BodyLocation location = new BodyLocation(null, body.size(), content.length, crc32c);
-        body.writeRaw(content, 0, content.length);
+        BodyLocation location = new BodyLocation(null, bodyBytes, content.length, crc32c);
+        contents.add(content);
+        bodyBytes += content.length;
         return location;
     }
 
@@ -467,6 +476,8 @@ public final class Draft {
     }
 
     public byte[] body() {
-        return body.toByteArray();
+        ByteBuffer body = ByteBuffer.allocate(bodyBytes);
+        contents.forEach(body::put);
+        return body.array();
     }
 }

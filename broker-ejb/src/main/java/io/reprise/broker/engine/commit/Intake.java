@@ -24,6 +24,7 @@ public final class Intake {
     private final ArrayDeque<Operation> putBack = new ArrayDeque<>();
 
     private final AtomicInteger queued = new AtomicInteger();
+    private final GroupCommit group = new GroupCommit();
     private final Room room;
     private final OperationTimeouts timeouts;
     private final PresentedMarks marks;
@@ -61,7 +62,26 @@ public final class Intake {
         if (closed != null) {
             operation.withdraw(closed);
         }
-        wake();
+        if (operation.hasWaitingCaller() && group.arrived()) {
+            LockSupport.unpark(committer);
+        } else {
+            wake();
+        }
+    }
+
+    GroupCommit group() {
+        return group;
+    }
+
+    /** Waits briefly for the callers of the last entry, if they are expected to return. The committer only. */
+    void awaitCallers() {
+        long leftNanos = group.waitNanos();
+        long deadlineNanos = System.nanoTime() + leftNanos;
+        while (leftNanos > 0 && group.expectsCallers() && putBack.isEmpty()) {
+            LockSupport.parkNanos(this, leftNanos);
+            leftNanos = deadlineNanos - System.nanoTime();
+        }
+        group.waitEnded();
     }
 
     /** Puts a message in that may be left out: without room within {@code waitMillis} it is rejected. */

@@ -54,6 +54,11 @@ public abstract class Operation implements PendingOutcome {
         return 0;
     }
 
+    /** Whether a client is likely to send its next operation as soon as this one is stored; see {@link GroupCommit}. */
+    protected boolean hasWaitingCaller() {
+        return false;
+    }
+
     /** It waits for room in the replay log; from when it did so first, if it does again. The committer's. */
     final void waitAtMost(long nanos) {
         if (!waits) {

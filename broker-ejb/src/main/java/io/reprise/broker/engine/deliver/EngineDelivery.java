@@ -300,6 +300,11 @@ public final class EngineDelivery implements Delivery {
         return session.isOvertaken(this);
     }
 
+    /** Whether its consumer is an AMQP or MQTT client. */
+    public boolean isRemote() {
+        return session().isRemote();
+    }
+
     EngineSession session() {
         return session;
     }

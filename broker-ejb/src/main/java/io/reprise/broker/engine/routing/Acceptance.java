@@ -14,6 +14,7 @@ import io.reprise.broker.engine.commit.ParkedPublishes;
 import io.reprise.broker.engine.commit.Planned;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.BodyLocation;
@@ -173,11 +174,15 @@ final class Acceptance {
     /** On how many endpoints it waits. */
     private long delays(Planned.Accepted accepted, Draft draft) {
         long deliveryTimeMillis = accepted.message().message().deliveryTimeMillis();
-        return accepted.placements().stream()
-                .map(placement -> directory.byId(placement.endpointId()))
-                .filter(endpoint -> endpoint != null
-                        && FirstDelivery.untilMillis(endpoint.settings(), deliveryTimeMillis, draft.nowMillis()) != 0)
-                .count();
+        long delays = 0;
+        for (Placement placement : accepted.placements()) {
+            EndpointConfig endpoint = directory.byId(placement.endpointId());
+            if (endpoint != null
+                    && FirstDelivery.untilMillis(endpoint.settings(), deliveryTimeMillis, draft.nowMillis()) != 0) {
+                delays++;
+            }
+        }
+        return delays;
     }
 
     /** The slot of an accepted message, its bytes in the draft; it has no id yet. */

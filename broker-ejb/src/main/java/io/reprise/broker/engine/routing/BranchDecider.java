@@ -36,11 +36,16 @@ final class BranchDecider {
     private final VpnState state;
     private final Acceptance acceptance;
     private final LogRoom log;
+    private final RecentBranches recent = new RecentBranches();
 
     BranchDecider(VpnState state, Acceptance acceptance, LogRoom log) {
         this.state = state;
         this.acceptance = acceptance;
         this.log = log;
+    }
+
+    RecentBranches recent() {
+        return recent;
     }
 
     /** False if it can't be decided before this draft is on disk. */
@@ -65,6 +70,7 @@ final class BranchDecider {
         for (Planned next : planned) {
             if (next instanceof Planned.Accepted accepted) {
                 slots.add(acceptance.template(accepted, draft));
+                prepare.accepted(accepted.message());
                 draft.reserve(accepted);
                 if (accepted.publisher() != null) {
                     draft.preparedPublisher(accepted.publisher());
@@ -94,6 +100,7 @@ final class BranchDecider {
             operation.settle(notInDoubt(decide.branch()));
             return true;
         }
+        recent.remove(decide.branch());
         draft.branch(decide.branch());
         draft.effect(new BranchDecided(decide.branch(), decide.isCommit()));
         branch.work().messages().forEach(draft::unreserve);

@@ -10,7 +10,6 @@ import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.engine.selector.Selector;
-import io.reprise.broker.engine.state.BranchState;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.consumer.RemoteConnection;
 import io.reprise.broker.model.delivery.BindRequest;
@@ -37,7 +36,6 @@ import io.reprise.broker.model.vpn.Redelivery;
 import io.reprise.broker.model.vpn.Routing;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -186,11 +184,7 @@ final class EngineVpn implements MessageVpn {
 
     CommitOutcome complete(BranchId branch, boolean commit, @Nullable TransactionView heuristic) {
         return guarded(epoch -> {
-            BranchState prepared = commit ? branch(epoch, branch) : null;
-            PreparedBodies bodies = prepared == null
-                    ? new PreparedBodies(List.of(), null)
-                    : PreparedBodies.read(
-                            prepared, epoch.core().store(), epoch.core().reader());
+            PreparedBodies bodies = commit ? epoch.state(Publishing.class).bodies(branch) : PreparedBodies.NONE;
             PendingOutcome outcome = epoch.state(Publishing.class)
                     .complete(new BranchCompletion(branch, commit, bodies.bodies(), heuristic));
             deleteIfRejected(outcome, bodies.upload(), epoch);
@@ -202,12 +196,6 @@ final class EngineVpn implements MessageVpn {
     public CommitOutcome forgetHeuristic(Xid xid) {
         return guarded(
                 epoch -> epoch.state(Publishing.class).forget(BranchId.of(xid)).await());
-    }
-
-    private static @Nullable BranchState branch(VpnEpoch epoch, BranchId branch) {
-        return epoch.core()
-                .atBoundary(state -> Optional.ofNullable(state.branch(branch)))
-                .orElse(null);
     }
 
     private CommitOutcome guarded(Function<VpnEpoch, CommitOutcome> work) {

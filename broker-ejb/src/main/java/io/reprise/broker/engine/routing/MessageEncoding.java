@@ -93,8 +93,10 @@ record MessageEncoding(
     }
 
     private void checkEntry(VpnStore store) {
-        long entryBytes =
-                messages.stream().mapToLong(EncodedMessage::entryBytes).sum();
+        long entryBytes = 0;
+        for (EncodedMessage message : messages) {
+            entryBytes += message.entryBytes();
+        }
         if (entryBytes > store.maxRowBytes() / 2) {
             if (upload != null) {
                 store.deleteUploads(List.of(upload));

@@ -1,9 +1,13 @@
 package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.commit.Draft;
+import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.commit.Operation;
+import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The first phase of a branch. */
 final class PrepareOperation extends Operation {
@@ -11,6 +15,8 @@ final class PrepareOperation extends Operation {
     private final BranchId branch;
     private final EncodedUnit work;
     private final int entryBytes;
+    private final List<BranchBody> bodies = new ArrayList<>();
+    private boolean uploaded;
 
     PrepareOperation(BranchId branch, EncodedUnit work, BranchDecider branches, long timeoutMillis) {
 
@@ -30,6 +36,17 @@ final class PrepareOperation extends Operation {
         return work;
     }
 
+    /** Records a message that became part of the branch; duplicates do not. */
+    void accepted(EncodedMessage message) {
+        bodies.add(new BranchBody(message.content(), BodyLocation.NOWHERE));
+        uploaded |= message.upload() != null;
+    }
+
+    @Override
+    protected boolean hasWaitingCaller() {
+        return true;
+    }
+
     @Override
     public int entryBytes() {
         return entryBytes;
@@ -39,6 +56,8 @@ final class PrepareOperation extends Operation {
     protected void settled(CommitOutcome how) {
         if (how instanceof CommitOutcome.Rejected) {
             work.settled(how);
+        } else if (how instanceof CommitOutcome.Stored && !uploaded) {
+            branches.recent().add(branch, bodies);
         }
     }
 

@@ -21,10 +21,12 @@ import org.jspecify.annotations.Nullable;
  */
 record PreparedBodies(List<BranchBody> bodies, @Nullable UploadRef upload) {
 
+    static final PreparedBodies NONE = new PreparedBodies(List.of(), null);
+
     static PreparedBodies read(BranchState branch, VpnStore store, MessageReader reader) {
         List<MessageSlot> messages = branch.work().messages();
         if (messages.isEmpty()) {
-            return new PreparedBodies(List.of(), null);
+            return NONE;
         }
         byte[] entryBody = entryBody(branch.prepareCommitNo(), store);
         List<byte[]> contents = new ArrayList<>(messages.size());

@@ -1,11 +1,14 @@
 package io.reprise.broker.engine.routing;
 
+import io.reprise.broker.engine.commit.Draft;
+import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.live.LiveStore;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /** Queues the publishes and XA steps of one ownership epoch for its committer. Thread-safe. */
@@ -36,9 +39,34 @@ public final class Publishing {
         return core.offer(new PrepareOperation(branch, work, branches, core.timeoutMillis()));
     }
 
+    /** Returns the bodies that the commit of a branch needs; none if it is not prepared. May block for the database. */
+    PreparedBodies bodies(BranchId branch) {
+        PreparedBodies recent = branches.recent().find(branch);
+        if (recent != null) {
+            return recent;
+        }
+        return core.atBoundary(state -> Optional.ofNullable(state.branch(branch)))
+                .map(prepared -> PreparedBodies.read(prepared, core.store(), core.reader()))
+                .orElse(PreparedBodies.NONE);
+    }
+
     PendingOutcome complete(BranchCompletion completion) {
-        return core.decide(
-                completion.entryBytes(), (operation, draft) -> branches.decide(completion, operation, draft));
+        return core.offer(new Operation(core.timeoutMillis()) {
+            @Override
+            protected boolean decide(Draft draft) {
+                return branches.decide(completion, this, draft);
+            }
+
+            @Override
+            public int entryBytes() {
+                return completion.entryBytes();
+            }
+
+            @Override
+            protected boolean hasWaitingCaller() {
+                return true;
+            }
+        });
     }
 
     PendingOutcome forget(BranchId branch) {

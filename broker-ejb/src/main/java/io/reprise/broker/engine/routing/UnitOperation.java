@@ -59,6 +59,14 @@ final class UnitOperation extends Operation {
         }
     }
 
+    /** AMQP and MQTT consumers do not wait for their acknowledgements. */
+    @Override
+    protected boolean hasWaitingCaller() {
+        return work.messages().isEmpty() && !work.acknowledgements().isEmpty()
+                ? !work.acknowledgements().get(0).isRemote()
+                : !answeredAtAdmission;
+    }
+
     @Override
     protected int lostMessages() {
         int lost = admittedMessages;

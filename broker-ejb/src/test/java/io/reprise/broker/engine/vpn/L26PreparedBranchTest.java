@@ -82,6 +82,29 @@ class L26PreparedBranchTest {
                 .orThrow();
     }
 
+    @Test
+    void l26_commitReadsNothingThatWasJustPrepared() {
+        prepareReceiveAndSend("result");
+        broker.rows().failNext(InMemoryVpnStore.Call.READ, InMemoryVpnStore.Fault.NOT_DONE);
+
+        assertThat(broker.vpn.commitPrepared(BRANCH)).isInstanceOf(Stored.class);
+        assertThat(broker.drain(broker.consume("out"))).containsExactly("result");
+    }
+
+    @Test
+    void l26_aReusedBranchIdCommitsItsNewBody() {
+        String uploaded = "x".repeat(300_000);
+        prepareReceiveAndSend("rolled back");
+        broker.vpn.rollbackPrepared(BRANCH).orThrow();
+        broker.vpn
+                .prepare(BRANCH, new WorkUnit().publish(message("out", uploaded)))
+                .orThrow();
+
+        broker.vpn.commitPrepared(BRANCH).orThrow();
+
+        assertThat(broker.drain(broker.consume("out"))).containsExactly(uploaded);
+    }
+
     @ParameterizedTest
     @EnumSource
     void l26_committedItIsWholeWhateverHappenedBetween(Between between) {

@@ -30,7 +30,7 @@ public final class MessageCodec {
 
     /** Encodes a message. */
     public static byte[] encode(Message message) {
-        WireWriter out = new WireWriter(message.body().length + 160);
+        WireWriter out = new WireWriter(160);
         out.writeByte(VERSION);
         out.writeVarInt(flags(message));
         out.writeString(message.topic().text());
@@ -54,8 +54,7 @@ public final class MessageCodec {
         writeProtocolFields(out, message);
         TypedValues.writeMap(out, message.properties());
         out.writeByte(message.bodyKind().code());
-        out.writeBytes(message.body());
-        return out.toByteArray();
+        return out.writeVarInt(message.body().length).toByteArray(message.body());
     }
 
     /**

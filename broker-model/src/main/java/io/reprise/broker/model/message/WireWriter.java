@@ -90,6 +90,13 @@ public final class WireWriter {
         return Arrays.copyOf(buffer, size);
     }
 
+    /** Returns the written bytes followed by a tail, which is copied only once. */
+    byte[] toByteArray(byte[] tail) {
+        byte[] all = Arrays.copyOf(buffer, Math.addExact(size, tail.length));
+        System.arraycopy(tail, 0, all, size, tail.length);
+        return all;
+    }
+
     private void ensure(int more) {
         if (buffer.length - size < more) {
             buffer = Arrays.copyOf(buffer, Math.max(buffer.length * 2, Math.addExact(size, more)));

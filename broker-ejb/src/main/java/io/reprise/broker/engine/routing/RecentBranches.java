@@ -1,0 +1,40 @@
+package io.reprise.broker.engine.routing;
+
+import io.reprise.broker.model.publish.BranchId;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the bodies of prepared branches until their second phase, which then needs no read. A branch that is missing here is read from the
+ * log. The committer writes; any thread reads.
+ */
+final class RecentBranches {
+    private static final long MAX_BYTES = 16 << 20;
+
+    private final Map<BranchId, BranchCompletion> commits = new ConcurrentHashMap<>();
+    private long sizeBytes;
+
+    /** Called once the branch is on disk. */
+    void add(BranchId branch, List<BranchBody> bodies) {
+        BranchCompletion commit = new BranchCompletion(branch, true, bodies, null);
+        if (sizeBytes + commit.entryBytes() <= MAX_BYTES) {
+            commits.put(branch, commit);
+            sizeBytes += commit.entryBytes();
+        }
+    }
+
+    void remove(BranchId branch) {
+        BranchCompletion commit = commits.remove(branch);
+        if (commit != null) {
+            sizeBytes -= commit.entryBytes();
+        }
+    }
+
+    @Nullable
+    PreparedBodies find(BranchId branch) {
+        BranchCompletion commit = commits.get(branch);
+        return commit == null ? null : new PreparedBodies(commit.bodies(), null);
+    }
+}
