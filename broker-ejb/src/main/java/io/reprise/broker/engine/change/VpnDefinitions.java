@@ -1,0 +1,25 @@
+package io.reprise.broker.engine.change;
+
+import io.reprise.broker.model.definition.ImportOptions;
+import io.reprise.broker.model.definition.VpnDefinition;
+
+/** The steps of an export or import that run at the owner of one VPN. They block for its committer. */
+public interface VpnDefinitions {
+    VpnDefinition export();
+
+    /** Plans an import without changing anything. */
+    VpnImportPlan plan(VpnDefinition wanted, ImportOptions options);
+
+    /**
+     * Applies an import in one transaction.
+     *
+     * @param isNew whether the plan was made before the VPN was created
+     * @throws io.reprise.broker.model.error.BrokerException {@code VERSION_CONFLICT} if the plan is out of date
+     */
+    void apply(VpnDefinition wanted, ImportOptions options, VpnImportPlan plan, boolean isNew);
+
+    /** Provides the steps for each VPN. */
+    interface Source {
+        VpnDefinitions of(String vpnName);
+    }
+}

@@ -1,0 +1,124 @@
+package io.reprise.broker.engine.cluster.live;
+
+import io.reprise.broker.engine.cluster.Link;
+import io.reprise.broker.engine.cluster.Queries;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.live.LiveEvent;
+import io.reprise.broker.model.live.LiveSubscription;
+import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.message.MalformedWireException;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** A subscription at another node. It holds at most one batch, and {@link #poll} blocks while it fetches the next. */
+final class LinkedStream implements LiveSubscription {
+    private static final System.Logger LOG = SafeLogger.of(LinkedStream.class);
+
+    private final Link link;
+    private final long id;
+    private final Runnable ready;
+    private final Runnable release;
+    private final Queue<LiveEvent> fetched = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean fetchDue = new AtomicBoolean();
+    private volatile @Nullable BrokerException end;
+    private volatile boolean closed;
+
+    LinkedStream(Link link, long id, Runnable ready, Runnable release) {
+        this.link = link;
+        this.id = id;
+        this.ready = ready;
+        this.release = release;
+    }
+
+    long id() {
+        return id;
+    }
+
+    /** Makes a later poll ask the owner. */
+    void expectEvents() {
+        fetchDue.set(true);
+    }
+
+    void signal() {
+        expectEvents();
+        try {
+            ready.run();
+        } catch (RuntimeException e) {
+            LOG.log(System.Logger.Level.WARNING, "The callback of a live subscriber failed", e);
+        }
+    }
+
+    @Override
+    public @Nullable LiveEvent poll() {
+        if (fetched.isEmpty() && !isEnded() && fetchDue.getAndSet(false)) {
+            fetch();
+        }
+        return closed ? null : fetched.poll();
+    }
+
+    private void fetch() {
+        try {
+            LiveCall.Batch batch = call(new LiveCall.Fetch(id), LiveCall.Batch.class);
+            fetched.addAll(batch.events());
+            if (batch.endReason() != null) {
+                end(new BrokerException(ErrorCode.VPN_DOWN, batch.endReason()));
+            } else if (batch.full()) {
+                expectEvents();
+            }
+        } catch (BrokerException e) {
+            // A batch may be lost, and the stream must not continue after a gap.
+            end(e);
+        } catch (MalformedWireException e) {
+            end(new BrokerException(ErrorCode.VPN_DOWN, "Cannot read the owner's events: " + e.getMessage(), e));
+        }
+    }
+
+    <T> T call(LiveCall call, Class<T> answer) {
+        try {
+            return call.send(link, answer);
+        } catch (BrokerException e) {
+            throw Queries.isUnanswered(e)
+                    ? new BrokerException(
+                            ErrorCode.VPN_DOWN,
+                            "VPN '" + link.vpnName() + "' is no longer reachable on node '" + link.peerNode() + "'",
+                            e)
+                    : e;
+        }
+    }
+
+    void end(BrokerException cause) {
+        if (!closed && end == null) {
+            end = cause;
+            release.run();
+            signal();
+        }
+    }
+
+    void throwIfEnded() {
+        BrokerException cause = end;
+        if (cause != null) {
+            throw cause;
+        }
+    }
+
+    @Override
+    public boolean isEnded() {
+        return closed || (end != null && fetched.isEmpty());
+    }
+
+    @Override
+    public String endReason() {
+        BrokerException cause = end;
+        return cause == null ? "" : String.valueOf(cause.getMessage());
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        fetched.clear();
+        release.run();
+    }
+}

@@ -1,0 +1,63 @@
+package io.reprise.broker.engine.cluster.live;
+
+import io.reprise.broker.engine.cluster.Link;
+import io.reprise.broker.engine.cluster.ServiceId;
+import io.reprise.broker.engine.cluster.codec.ValueCodec;
+import io.reprise.broker.model.live.LiveEvent;
+import io.reprise.broker.model.live.LiveMessage;
+import io.reprise.broker.model.live.LiveRequest;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Caller;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A request to the owner's live side. The caller assigns the ids of streams, and of a tap's snapshot cursors. */
+sealed interface LiveCall {
+    ValueCodec<LiveCall> CODEC = ValueCodec.of(LiveCall.class);
+
+    /** The only one-way frame is a stream id. From the owner it means "ready", and from the caller "close". */
+    ValueCodec<Long> STREAM_ID = ValueCodec.of(Long.class);
+
+    record Publish(Caller caller, @Nullable String clientName, Message message) implements LiveCall {}
+
+    record ReadSnapshot(Caller caller, TopicName subject) implements LiveCall {}
+
+    record DeleteSnapshot(Caller caller, TopicName subject) implements LiveCall {}
+
+    record Statistics() implements LiveCall {}
+
+    record Subscribe(long stream, Caller caller, LiveRequest request) implements LiveCall {}
+
+    record OpenTap(long stream, Caller caller, String clientName) implements LiveCall {}
+
+    record Fetch(long stream) implements LiveCall {}
+
+    record ChangeTap(
+            long stream, long cursor, List<TopicFilter> all, List<TopicFilter> directOnly, List<TopicFilter> snapshots)
+            implements LiveCall {}
+
+    record AdvanceCursor(long stream, long cursor, boolean discard) implements LiveCall {}
+
+    /**
+     * The answer to {@link Fetch}.
+     *
+     * @param full whether more events may be waiting, for which no signal will come
+     * @param endReason set if these are the subscription's last events
+     */
+    record Batch(
+            List<LiveEvent> events, boolean full, @Nullable String endReason) {}
+
+    /** The answer to {@link ChangeTap} and {@link AdvanceCursor}. */
+    record CursorState(long throughMsgId, @Nullable LiveMessage snapshot, boolean finished) {}
+
+    default WireReader send(Link link) {
+        return link.call(ServiceId.LIVE, CODEC.encode(this));
+    }
+
+    default <T> T send(Link link, Class<T> answer) {
+        return ValueCodec.of(answer).read(send(link));
+    }
+}

@@ -1,0 +1,101 @@
+package io.reprise.broker.engine.cluster.live;
+
+import io.reprise.broker.engine.cluster.Queries;
+import io.reprise.broker.engine.cluster.Routes;
+import io.reprise.broker.engine.cluster.codec.ValueCodec;
+import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.live.LiveMessage;
+import io.reprise.broker.model.live.LiveRequest;
+import io.reprise.broker.model.live.LiveStatistics;
+import io.reprise.broker.model.live.LiveSubjects;
+import io.reprise.broker.model.live.LiveSubscription;
+import io.reprise.broker.model.live.LiveTap;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The live side of a VPN, on whichever node owns it. Thread-safe.
+ *
+ * @param clientName the client whose statistics count the direct messages, if any
+ */
+public record RoutedLive(
+        Routes routes, Caller caller, @Nullable String clientName) implements LiveSubjects {
+    static LiveSubjects local(Broker local, Caller caller, @Nullable String clientName) {
+        ClientIdentity client = caller.client();
+        MessageVpn vpn = client == null ? local.vpn(caller.vpnName()) : local.vpn(caller.vpnName(), client);
+        return (clientName == null ? vpn : vpn.named(clientName)).live();
+    }
+
+    private LiveSubjects local() {
+        return local(routes.local(), caller, clientName);
+    }
+
+    @Override
+    public LiveSubscription subscribe(LiveRequest request, Runnable ready) {
+        return Queries.atOwner(
+                routes,
+                caller.vpnName(),
+                () -> local().subscribe(request, ready),
+                link -> link.handler(LinkedStreams.class)
+                        .open(ready, id -> new LiveCall.Subscribe(id, caller, request)));
+    }
+
+    @Override
+    public LiveTap openTap(String tapClient, Runnable ready) {
+        return Queries.atOwner(
+                routes,
+                caller.vpnName(),
+                () -> local().openTap(tapClient, ready),
+                link -> new LinkedTap(link.handler(LinkedStreams.class)
+                        .open(ready, id -> new LiveCall.OpenTap(id, caller, tapClient))));
+    }
+
+    /** Waits for the owner's answer, which reports refusals, keeps the publisher's order and applies back pressure. */
+    @Override
+    public void publish(Message direct) {
+        routes.call(
+                caller.vpnName(),
+                () -> {
+                    local().publish(direct);
+                    return true;
+                },
+                link -> {
+                    new LiveCall.Publish(caller, clientName, direct).send(link);
+                    return true;
+                });
+    }
+
+    @Override
+    public Optional<LiveMessage> snapshot(TopicName subject) {
+        return Queries.atOwner(
+                routes,
+                caller.vpnName(),
+                () -> local().snapshot(subject),
+                link -> Optional.of(new LiveCall.ReadSnapshot(caller, subject).send(link))
+                        .filter(WireReader::hasMore)
+                        .map(ValueCodec.of(LiveMessage.class)::read));
+    }
+
+    @Override
+    public boolean deleteSnapshot(TopicName subject) {
+        return routes.call(
+                caller.vpnName(),
+                () -> local().deleteSnapshot(subject),
+                link -> new LiveCall.DeleteSnapshot(caller, subject).send(link, Boolean.class));
+    }
+
+    @Override
+    public LiveStatistics statistics() {
+        return Queries.withoutWaiting(
+                routes,
+                caller.vpnName(),
+                () -> local().statistics(),
+                link -> new LiveCall.Statistics().send(link, LiveStatistics.class));
+    }
+}

@@ -1,0 +1,87 @@
+package io.reprise.broker.engine.cluster.management;
+
+import io.reprise.broker.engine.cluster.codec.ValueCodec;
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.message.WireWriter;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls that start at {@link VpnManagement}, each on the result of the previous one, as in {@code administration().objects().find(name)}.
+ * Every request carries its whole chain, so the owner keeps no state and a handle survives a failover.
+ */
+record CallChain(List<Step> steps) {
+    static final CallChain EMPTY = new CallChain(List.of());
+
+    record Step(Method method, List<@Nullable Object> arguments) {
+        @Nullable
+        Object invoke(@Nullable Object target) {
+            try {
+                return method.invoke(target, arguments.toArray());
+            } catch (InvocationTargetException e) {
+                if (e.getCause() instanceof Error error) {
+                    throw error;
+                }
+                throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException("Cannot call " + method, e);
+            }
+        }
+    }
+
+    CallChain then(Step next) {
+        return new CallChain(Stream.concat(steps.stream(), Stream.of(next)).toList());
+    }
+
+    @Nullable
+    Object run(VpnManagement start) {
+        Object result = start;
+        for (Step step : steps) {
+            result = step.invoke(result);
+        }
+        return result;
+    }
+
+    byte[] encode() {
+        WireWriter out = new WireWriter(256);
+        for (Step step : steps) {
+            out.writeString(ForwardedMethods.signature(step.method()));
+            Type[] types = step.method().getGenericParameterTypes();
+            for (int i = 0; i < types.length; i++) {
+                ValueCodec.ofType(types[i]).writeNullable(out, step.arguments().get(i));
+            }
+        }
+        return out.toByteArray();
+    }
+
+    static CallChain read(WireReader in) {
+        List<Step> steps = new ArrayList<>();
+        do {
+            Method method = ForwardedMethods.find(in.readString());
+            List<@Nullable Object> arguments = new ArrayList<>();
+            for (Type type : method.getGenericParameterTypes()) {
+                arguments.add(ValueCodec.ofType(type).readNullable(in));
+            }
+            steps.add(new Step(method, arguments));
+        } while (in.hasMore());
+        return new CallChain(steps);
+    }
+
+    byte[] encodeResult(@Nullable Object result) {
+        return result == null ? new byte[0] : resultCodec().encode(result);
+    }
+
+    @Nullable
+    Object readResult(WireReader in) {
+        return in.hasMore() ? resultCodec().read(in) : null;
+    }
+
+    private ValueCodec<Object> resultCodec() {
+        return ValueCodec.ofType(steps.get(steps.size() - 1).method().getGenericReturnType());
+    }
+}

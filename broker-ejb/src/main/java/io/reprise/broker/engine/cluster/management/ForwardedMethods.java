@@ -1,0 +1,103 @@
+package io.reprise.broker.engine.cluster.management;
+
+import io.reprise.broker.engine.change.VpnDefinitions;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.ReplayLogAdministration;
+import io.reprise.broker.model.management.Transactions;
+import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.management.VpnTraffic;
+import io.reprise.broker.model.object.VpnObjects;
+import io.reprise.broker.model.replay.ReplayLog;
+import io.reprise.broker.model.replay.Replays;
+import io.reprise.broker.model.session.SessionRecords;
+import io.reprise.broker.model.vpn.Replay;
+import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The fixed list of methods that another node may call. They are identified by signature, so later versions can add methods. */
+final class ForwardedMethods {
+    static final Set<Class<?>> INTERFACES = Set.of(
+            VpnManagement.class,
+            VpnAdministration.class,
+            VpnDefinitions.class,
+            VpnEndpoints.class,
+            EndpointMessages.class,
+            VpnObjects.class,
+            VpnTraffic.class,
+            Transactions.class,
+            SessionRecords.class,
+            Replay.class,
+            Replays.class,
+            ReplayLogAdministration.class,
+            ReplayLog.class);
+
+    /** Queries that the engine also answers for a VPN that it does not serve. Monitoring must not wait for an owner. */
+    static final Set<String> STATUS_QUERIES =
+            Set.of("vpn", "statistics", "counts", "clients", "rejections", "pushStatistics");
+
+    /** The other methods without side effects, which are repeated at the next owner if their answer is lost. */
+    static final Set<String> QUERIES = Set.of(
+            "after",
+            "before",
+            "beforeTime",
+            "client",
+            "content",
+            "count",
+            "endpoint",
+            "endpointCount",
+            "endpointStatistics",
+            "endpoints",
+            "existsElsewhere",
+            "export",
+            "find",
+            "flows",
+            "get",
+            "ids",
+            "isQueued",
+            "list",
+            "message",
+            "of",
+            "ofEndpoint",
+            "ofVpn",
+            "page",
+            "plan",
+            "preview",
+            "replayLogView",
+            "requireSubscribe",
+            "snapshot",
+            "snapshots",
+            "status",
+            "wasStarted");
+
+    private static final Map<String, Method> BY_SIGNATURE =
+            all().collect(Collectors.toMap(ForwardedMethods::signature, method -> method));
+
+    private ForwardedMethods() {}
+
+    static Stream<Method> all() {
+        return INTERFACES.stream().flatMap(type -> Stream.of(type.getMethods())).distinct();
+    }
+
+    static String signature(Method method) {
+        return method.getDeclaringClass().getSimpleName() + "." + method.getName()
+                + Stream.of(method.getParameterTypes())
+                        .map(Class::getSimpleName)
+                        .collect(Collectors.joining(",", "(", ")"));
+    }
+
+    static Method find(String signature) {
+        Method method = BY_SIGNATURE.get(signature);
+        if (method == null) {
+            throw new BrokerException(
+                    ErrorCode.NOT_SUPPORTED,
+                    "The VPN's owner does not support " + signature + "; it may run an older version");
+        }
+        return method;
+    }
+}

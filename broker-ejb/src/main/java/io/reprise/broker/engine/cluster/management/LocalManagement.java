@@ -1,0 +1,67 @@
+package io.reprise.broker.engine.cluster.management;
+
+import io.reprise.broker.engine.change.VpnDefinitions;
+import io.reprise.broker.model.delivery.DurableSubscription;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.PushBoard;
+import io.reprise.broker.model.management.PushStatistics;
+import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.object.ObjectName;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.Replay;
+import java.util.Set;
+
+/** The management of a VPN in this node's engine. */
+record LocalManagement(Broker local, String vpnName) implements VpnManagement {
+    @Override
+    public VpnAdministration administration() {
+        return local.administration(vpnName);
+    }
+
+    @Override
+    public Replay replay() {
+        return local.replay();
+    }
+
+    @Override
+    public VpnDefinitions definitions() {
+        return local.shared(VpnDefinitions.Source.class, () -> {
+                    throw new IllegalStateException("The broker has no engine");
+                })
+                .of(vpnName);
+    }
+
+    @Override
+    public VpnEndpoints endpoints(Caller caller) {
+        return local.routing().endpoints(caller);
+    }
+
+    @Override
+    public EndpointMessages messages(Caller caller, EndpointKind kind, String endpointName) {
+        return local.redelivery().messages(caller, kind, endpointName);
+    }
+
+    @Override
+    public void subscribe(Caller caller, DurableSubscription subscription) {
+        local.routing().subscribe(caller, subscription);
+    }
+
+    @Override
+    public void unsubscribe(Caller caller, String endpointName) {
+        local.routing().unsubscribe(caller, endpointName);
+    }
+
+    @Override
+    public void setSubscriptions(Caller caller, String queueName, Set<TopicFilter> filters) {
+        local.routing().setSubscriptions(caller, queueName, filters);
+    }
+
+    @Override
+    public PushStatistics pushStatistics(ObjectName name) {
+        return local.shared(PushBoard.class, PushBoard::new).now(vpnName, name);
+    }
+}

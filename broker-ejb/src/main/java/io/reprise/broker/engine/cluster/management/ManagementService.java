@@ -1,0 +1,31 @@
+package io.reprise.broker.engine.cluster.management;
+
+import io.reprise.broker.engine.cluster.Link;
+import io.reprise.broker.engine.cluster.LinkHandler;
+import io.reprise.broker.engine.cluster.LinkService;
+import io.reprise.broker.engine.cluster.Reply;
+import io.reprise.broker.engine.cluster.ServiceId;
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.vpn.Broker;
+
+/** Runs the management calls of other nodes. Each request has a waiting thread at its sender, which bounds their number. */
+public final class ManagementService implements LinkService {
+    @Override
+    public ServiceId id() {
+        return ServiceId.MANAGEMENT;
+    }
+
+    @Override
+    public LinkHandler atOwner(Link link, Broker local) {
+        VpnManagement management = new LocalManagement(local, link.vpnName());
+        return new LinkHandler() {
+            @Override
+            public void requested(WireReader frame, Reply reply) {
+                reply.answerFromWorker(() -> {
+                    CallChain chain = CallChain.read(frame);
+                    return chain.encodeResult(chain.run(management));
+                });
+            }
+        };
+    }
+}

@@ -1,0 +1,74 @@
+package io.reprise.broker.engine.cluster.management;
+
+import io.reprise.broker.engine.cluster.Link;
+import io.reprise.broker.engine.cluster.Queries;
+import io.reprise.broker.engine.cluster.Routes;
+import io.reprise.broker.engine.cluster.ServiceId;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.Replay;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Creates management handles that find the VPN's owner at every call. Thread-safe, as are the handles. */
+public final class RoutedManagement {
+    private final Routes routes;
+    private final String vpnName;
+
+    private RoutedManagement(Routes routes, String vpnName) {
+        this.routes = routes;
+        this.vpnName = vpnName;
+    }
+
+    public static VpnManagement of(Routes routes, String vpnName) {
+        return new RoutedManagement(routes, vpnName).handle(VpnManagement.class, CallChain.EMPTY);
+    }
+
+    /** Returns a {@link Replay} for all VPNs. The first argument of each of its methods is the caller. */
+    public static Replay replay(Routes routes) {
+        return proxy(Replay.class, step -> {
+            Caller caller = (Caller) Objects.requireNonNull(step.arguments().get(0), "caller");
+            return step.invoke(of(routes, caller.vpnName()).replay());
+        });
+    }
+
+    private <T> T handle(Class<T> type, CallChain chain) {
+        return proxy(type, step -> call(step.method(), chain.then(step)));
+    }
+
+    private @Nullable Object call(Method method, CallChain chain) {
+        if (ForwardedMethods.INTERFACES.contains(method.getReturnType())) {
+            return handle(method.getReturnType(), chain);
+        }
+        String name = method.getName();
+        if (name.equals("vpnName")) {
+            return vpnName;
+        }
+        Supplier<@Nullable Object> local = () -> chain.run(new LocalManagement(routes.local(), vpnName));
+        Function<Link, @Nullable Object> remote =
+                link -> chain.readResult(link.call(ServiceId.MANAGEMENT, chain.encode()));
+        if (ForwardedMethods.STATUS_QUERIES.contains(name)) {
+            return Queries.withoutWaiting(routes, vpnName, local, remote);
+        }
+        return ForwardedMethods.QUERIES.contains(name)
+                ? Queries.atOwner(routes, vpnName, local, remote)
+                : routes.call(vpnName, local, remote);
+    }
+
+    private static <T> T proxy(Class<T> type, Function<CallChain.Step, @Nullable Object> calls) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> switch (method.getName()) {
+                    case "equals" -> proxy == arguments[0];
+                    case "hashCode" -> System.identityHashCode(proxy);
+                    case "toString" -> "Routed " + type.getSimpleName();
+                    default ->
+                        calls.apply(new CallChain.Step(
+                                method,
+                                Arrays.<@Nullable Object>asList(arguments == null ? new Object[0] : arguments)));
+                }));
+    }
+}
