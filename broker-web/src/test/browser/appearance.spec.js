@@ -22,6 +22,7 @@ const VIEWS = {
   webhooks: "pager",
   "webhooks/pager": "on-call",
   vpns: "Spool quota",
+  cluster: /This nodeStandalone.*Active/,
 };
 
 async function inspect(ui, views, prefix = "") {

@@ -15,6 +15,7 @@ const PATHS = {
   outbound: "M10 5H4v15h15v-6M14 4h6v6M20 4l-9 9",
   exchange: "M4 8h16l-4-4M20 16H4l4 4",
   grid: "M4 4h6v6H4zM14 4h6v6h-6zM4 14h6v6H4zM14 14h6v6h-6z",
+  servers: "M4 4h16v6H4zM4 14h16v6H4zM8 7h.1M8 17h.1",
   tray: "M3 14l3-9h12l3 9v5H3zM3 14h5l1 2h6l1-2h5",
   check: `${CIRCLE}M8 12l3 3 5-6`,
   contrast: `${CIRCLE}M12 3v18M12 9h8M12 15h8`,

@@ -76,10 +76,10 @@ function totals(vpn) {
 }
 
 /** @param {Row} row */
-function alarm({ alarmName, subject, detail, whatToDo, since }) {
+function alarm({ alarmName, nodeName, subject, detail, whatToDo, since }) {
   const text = [
     h("strong", null, [words(alarmName), subject].filter(Boolean).join(": ")),
-    h("p", null, `${detail} (for ${age(since)})`),
+    h("p", null, `${detail} (for ${age(since)} on ${nodeName})`),
     h(
       "p",
       null,

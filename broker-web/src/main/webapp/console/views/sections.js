@@ -1,6 +1,7 @@
 import { h } from "preact";
 import { QUEUES, TOPIC_ENDPOINTS } from "../api/kinds.js";
 import { AccessRules } from "./admin/access.js";
+import { Cluster } from "./admin/cluster.js";
 import { Definitions } from "./admin/definitions.js";
 import { Transactions } from "./admin/transactions.js";
 import { Vpns } from "./admin/vpns.js";
@@ -52,5 +53,6 @@ export const SECTIONS = {
     { id: "webhooks", title: "Webhooks", icon: "outbound", view: Webhooks },
     { id: "transactions", title: "Transactions", icon: "exchange", view: Transactions },
     { id: "vpns", title: "VPNs", icon: "grid", view: Vpns },
+    { id: "cluster", title: "Cluster", icon: "servers", view: Cluster },
   ],
 };

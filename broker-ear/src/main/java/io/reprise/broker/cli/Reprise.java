@@ -68,6 +68,7 @@ public final class Reprise {
     private static CommandLine commands(Session session) {
         var root = new CommandLine(new Reprise()).addMixin("options", session);
         root.addSubcommand(new StatusCommand(session))
+                .addSubcommand(new NodesCommand(session))
                 .addSubcommand(new QueueCommands(session))
                 .addSubcommand(new PublishCommand(session))
                 .addSubcommand(new ConsumeCommand(session))

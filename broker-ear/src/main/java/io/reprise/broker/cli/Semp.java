@@ -40,8 +40,17 @@ record Semp(BrokerHttp http, String vpn) {
 
     /** Follows cursors rather than links, which may name another host behind a proxy. */
     List<JsonObject> list(String collection, @Nullable String where, long limit) {
-        String query = path("monitor", collection)
-                + (collection.contains("?") ? "&" : "?")
+        return readPages(path("monitor", collection), where, limit);
+    }
+
+    /** Lists a collection that does not belong to a VPN. */
+    List<JsonObject> listGlobal(String collection) {
+        return readPages("/SEMP/v2/monitor" + collection, null, Long.MAX_VALUE);
+    }
+
+    private List<JsonObject> readPages(String path, @Nullable String where, long limit) {
+        String query = path
+                + (path.contains("?") ? "&" : "?")
                 + (where == null ? "" : "where=" + BrokerHttp.encode(where) + "&");
         List<JsonObject> rows = new ArrayList<>();
         String cursor = "";

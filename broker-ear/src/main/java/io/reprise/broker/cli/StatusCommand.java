@@ -57,6 +57,7 @@ record StatusCommand(Session session) implements Callable<Integer> {
             new Table()
                     .column("Alarm", "alarmName")
                     .column("Subject", "subject")
+                    .column("Node", "nodeName")
                     .time("Since", "since")
                     .column("Detail", "detail")
                     .column("Remedy", "whatToDo")

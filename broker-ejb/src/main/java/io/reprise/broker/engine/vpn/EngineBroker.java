@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.engine.cluster.management.SingleNode;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.duty.SteadyDuty;
 import io.reprise.broker.engine.endpoint.VpnConfig;
@@ -21,6 +22,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.Alarms;
+import io.reprise.broker.model.management.Cluster;
 import io.reprise.broker.model.management.Events;
 import io.reprise.broker.model.management.PushBoard;
 import io.reprise.broker.model.management.VpnAdministration;
@@ -379,6 +381,16 @@ public final class EngineBroker implements Broker {
     @Override
     public BrokerDefinitions definitions() {
         return definitions;
+    }
+
+    @Override
+    public Cluster cluster() {
+        return new SingleNode(parts.settings().node(), this::serves, shared(PushBoard.class, PushBoard::new));
+    }
+
+    private boolean serves(String vpnName) {
+        VpnLife life = vpns.find(vpnName);
+        return life != null && life.tenureOrNull() != null;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.reprise.broker.model.vpn;
 
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.definition.BrokerDefinitions;
+import io.reprise.broker.model.management.Cluster;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnView;
@@ -89,6 +90,11 @@ public interface Broker {
 
     /** Export and import of what is configured, for administrators. */
     BrokerDefinitions definitions();
+
+    /** Returns the broker's nodes and the owners of its VPNs. */
+    default Cluster cluster() {
+        throw new UnsupportedOperationException("This broker has no view of its nodes");
+    }
 
     /** One line for each thing that must work. Never touches the database; at most one second old. */
     List<HealthCheck> health();

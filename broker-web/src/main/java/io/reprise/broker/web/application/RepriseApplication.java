@@ -38,6 +38,7 @@ import io.reprise.broker.web.management.vpn.AlarmResource;
 import io.reprise.broker.web.management.vpn.ClearStats;
 import io.reprise.broker.web.management.vpn.ConfigVpns;
 import io.reprise.broker.web.management.vpn.MonitorVpns;
+import io.reprise.broker.web.management.vpn.NodeResource;
 import io.reprise.broker.web.management.vpn.RepairResource;
 import io.reprise.broker.web.management.vpn.TransactionResource;
 import io.reprise.broker.web.messaging.DestinationPath;
@@ -89,6 +90,7 @@ public final class RepriseApplication extends Application {
                 new Snapshots(),
                 new MqttSessionResource(),
                 new AlarmResource(),
+                new NodeResource(),
                 new ClientResource(),
                 new TransactionResource(clock),
                 new RepairResource(),

@@ -44,7 +44,7 @@ final class DeliveryPoints {
     private void step() {
         try {
             List<PointPlan> wanted = new ArrayList<>();
-            broker.vpnNames().forEach(vpn -> wanted.addAll(plans(vpn)));
+            broker.vpnNames().stream().filter(broker.cluster()::ownsLocally).forEach(vpn -> wanted.addAll(plans(vpn)));
             follow(wanted);
         } catch (RuntimeException fault) {
             LOG.log(System.Logger.Level.ERROR, "cannot refresh the REST delivery points", fault);

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.receive;
 
+import io.reprise.broker.model.management.Cluster;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
@@ -22,6 +23,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Receiving from a queue or topic endpoint (spec 5.2): a client makes a consumer, takes messages from it, which waits for them without a
@@ -38,7 +40,11 @@ public final class ConsumerResource extends EngineResource {
     public Response create(@BeanParam ConsumerCall call, InputStream body) {
         ConsumerOptions options = ConsumerOptions.read(call.uri(), body, call.kind());
         HttpConsumers consumers = call.consumers();
-        ConsumerKey key = consumers.newKey(call.vpn(), call.kind(), call.endpoint(), call.user());
+        Cluster cluster = broker().cluster();
+        cluster.calls()
+                .ifPresent(calls -> calls.serve(ConsumerRelay.TOPIC, new ConsumerRelay(consumers, routing)::handle));
+        ConsumerKey key = ConsumerIds.onLocalNode(
+                consumers.newKey(call.vpn(), call.kind(), call.endpoint(), call.user()), cluster);
         String client = key.user() + "@" + call.request().getRemoteAddr();
         Caller caller = Caller.client(call.vpn(), Callers.of(call.request()));
         HttpConsumer made = consumers.open(
@@ -59,7 +65,7 @@ public final class ConsumerResource extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.CLIENT})
     public Response delete(@BeanParam ConsumerCall call) {
         call.requireNoParameters();
-        call.consumers().delete(call.key());
+        consumer(call).delete();
         return Response.noContent().build();
     }
 
@@ -72,11 +78,8 @@ public final class ConsumerResource extends EngineResource {
             InputStream body,
             @Suspended AsyncResponse response) {
         ReceiveOrder order = ReceiveOrder.read(call.uri(), body);
-        HttpConsumers consumers = call.consumers();
-        HttpConsumer consumer = consumers.get(call.key());
         connection.setBufferSize(NO_BUFFER_BYTES);
-        consumer.receive(
-                AsyncReceive.of(consumer, response, order, consumers.clock().millis()));
+        consumer(call).receive(order, response);
     }
 
     @GET
@@ -84,10 +87,7 @@ public final class ConsumerResource extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.CLIENT})
     public Response unsettled(@BeanParam ConsumerCall call) {
         call.requireNoParameters();
-        HttpConsumer consumer = call.consumers().get(call.key());
-        consumer.beginCall();
-        consumer.endCall();
-        return json(200, MessageJson.of(consumer.held().all()));
+        return json(200, consumer(call).unsettled());
     }
 
     @POST
@@ -95,24 +95,31 @@ public final class ConsumerResource extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.CLIENT})
     public Response settle(@BeanParam ConsumerCall call, InputStream body) {
         SettleOrder order = SettleOrder.read(call.uri(), body);
-        HttpConsumer consumer = call.consumers().get(call.key());
-        consumer.beginCall();
-        try {
-            Map<String, Object> outcomes = new LinkedHashMap<>();
-            new SettleWork(routing.connect(Caller.management(call.vpn())), consumer)
-                    .run(order)
-                    .forEach((token, outcome) -> outcomes.put(token, outcome.text()));
-            return json(200, Map.of("settlements", outcomes));
-        } finally {
-            consumer.endCall();
+        return json(200, consumer(call).settle(order));
+    }
+
+    private ConsumerHandle consumer(ConsumerCall call) {
+        ConsumerKey key = call.key();
+        Optional<String> node = ConsumerIds.node(key.id());
+        if (node.isPresent()) {
+            Cluster cluster = broker().cluster();
+            if (cluster.calls().isPresent() && !node.get().equals(cluster.localNode())) {
+                return new RelayedConsumer(
+                        cluster.calls().get(), node.get(), key, call.consumers().executor());
+            }
         }
+        return new LocalConsumer(call.consumers(), routing, key);
     }
 
     static Response json(int status, Map<String, Object> answer) {
+        return json(status, JsonText.writeObject(answer));
+    }
+
+    static Response json(int status, byte[] body) {
         return Response.status(status)
                 .type(MediaType.APPLICATION_JSON_TYPE)
                 .header(HttpHeaders.CACHE_CONTROL, "no-store")
-                .entity(JsonText.writeObject(answer))
+                .entity(body)
                 .build();
     }
 }

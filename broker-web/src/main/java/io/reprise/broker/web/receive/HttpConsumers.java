@@ -41,6 +41,10 @@ final class HttpConsumers {
         return clock;
     }
 
+    Executor executor() {
+        return executor;
+    }
+
     /** A key for a consumer to be made. */
     ConsumerKey newKey(String vpn, EndpointKind kind, String endpoint, String user) {
         byte[] id = new byte[ID_BYTES];
@@ -110,7 +114,7 @@ final class HttpConsumers {
         return found;
     }
 
-    private static BrokerException notFound(ConsumerKey wanted) {
+    static BrokerException notFound(ConsumerKey wanted) {
         return new BrokerException(
                 ErrorCode.NOT_FOUND,
                 "consumer " + wanted.id() + " of " + wanted.kind().text() + " '" + wanted.endpoint()

@@ -25,6 +25,7 @@ import io.reprise.broker.web.management.replay.ReplayLogCall;
 import io.reprise.broker.web.management.vpn.AlarmResource;
 import io.reprise.broker.web.management.vpn.ConfigVpns;
 import io.reprise.broker.web.management.vpn.MonitorVpns;
+import io.reprise.broker.web.management.vpn.NodeResource;
 import io.reprise.broker.web.management.vpn.TransactionResource;
 import io.reprise.broker.web.semp.Columns;
 import java.util.Collection;
@@ -91,6 +92,7 @@ public final class ManagedObjects {
         objects.put("MonitorMsgVpnMqttSession", figures(MqttSessionResource.COLUMNS));
         objects.put("MonitorMsgVpnMqttSessionSubscription", figures(MqttSessionResource.SUBSCRIPTION_COLUMNS));
         objects.put("MonitorMsgVpnAlarm", figures(AlarmResource.COLUMNS));
+        objects.put("MonitorNode", figures(NodeResource.COLUMNS));
         objects.put("MonitorMsgVpnConnection", figures(ConnectionResource.COLUMNS));
         objects.put("MonitorMsgVpnListener", figures(ConnectionResource.LISTENER_COLUMNS));
         objects.put("MonitorMsgVpnClient", figures(ClientResource.COLUMNS));

@@ -243,6 +243,17 @@ class MonitorAndActionTest {
     }
 
     @Test
+    void listsASingleServerAsTheOwnerOfEveryVpn() {
+        Answer nodes = server.as("monitor").get("SEMP/v2/monitor/nodes?where=local==true");
+
+        assertThat(nodes.column("nodeName")).containsExactly("test");
+        assertThat(nodes.column("state")).containsExactly("standalone");
+        assertThat(nodes.column("ownedMsgVpnCount")).containsExactly("2");
+        assertThat(server.as("monitor").get("SEMP/v2/monitor/msgVpns").column("ownerNode"))
+                .containsExactly("test", "test");
+    }
+
+    @Test
     void listsAlarmsThatHoldAndThoseThatEnded() {
         Alarms alarms = new Alarms(); // the engine would clear its own alarms, whose causes are absent
         server.spy()

@@ -293,14 +293,17 @@ final class ManagementOperations {
                         .list("MonitorMsgVpnActivation"),
                 Description.of("ActivationResource.read", "An activation of a message-driven bean on this server.")
                         .object("MonitorMsgVpnActivation"),
-                Description.of("AlarmResource.list", "Lists a VPN's active and recently cleared alarms on this server.")
+                Description.of("NodeResource.list", "Lists the nodes of the cluster, as this server sees them.")
+                        .list("MonitorNode"),
+                Description.of(
+                                "AlarmResource.list",
+                                "Lists a VPN's active and recently cleared alarms on all reachable nodes.")
                         .list("MonitorMsgVpnAlarm"),
                 Description.of(
                                 "ClientResource.list",
-                                "Lists a VPN's current and recent clients on this server, with their statistics.")
+                                "Lists a VPN's current and recent clients, with their statistics.")
                         .list("MonitorMsgVpnClient"),
-                Description.of("ClientResource.read", "A client's statistics on this server.")
-                        .object("MonitorMsgVpnClient"),
+                Description.of("ClientResource.read", "A client's statistics.").object("MonitorMsgVpnClient"),
                 Description.of("TransactionResource.list", "XA branches that are in doubt or have a heuristic outcome.")
                         .list("MonitorMsgVpnTransaction"),
                 Description.of("TransactionResource.read", "A prepared XA branch.")

@@ -47,6 +47,7 @@ enum Segment {
             "The MQTT client id. Encode / as %2F.",
             "sensor-7"),
     SNAPSHOTS("snapshots", "Snapshot", "subject", "string", "The subject. Encode / as %2F.", "prices/ACME"),
+    NODES("nodes", "Node", "nodeName", "string", "The name of the node.", ""),
     ALARMS("alarms", "Alarm", "alarmName", "string", "The name of the alarm.", ""),
     ACL_PROFILES("aclProfiles", "AclProfile", "aclProfileName", "string", "The name of the ACL profile.", "sensors"),
     CLIENT_CONNECT_EXCEPTIONS(

@@ -46,6 +46,8 @@ class CliIT {
         cli.run("publish payments/eu 10").ok();
 
         eventually(() -> assertThat(operator.run("status").ok()).startsWith("Reprise is UP."));
+        assertThat(operator.run("nodes").ok())
+                .containsPattern("(?s)\\n(\\S+) +standalone +true .*\\ndefault +\\1 +ACTIVE");
         eventually(() -> assertThat(operator.run("queue list").ok()).containsPattern("payments .* 1 message failed"));
         assertThat(cli.run("dead list payments").ok())
                 .contains("redelivery", "java.lang.IllegalStateException: The ledger is offline");

@@ -2,7 +2,6 @@ package io.reprise.broker.web.management.object;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.PushBoard;
 import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
@@ -137,8 +136,7 @@ public final class ObjectCall extends VpnCall {
         attributes.putAll(view.values().toMap());
         attributes.putAll(semp().sempDefaults(kind().text()));
         if (hasFigures(kind(), api)) {
-            Figures.addTo(
-                    attributes, broker.shared(PushBoard.class, PushBoard::new).now(vpn(), view.name()));
+            Figures.addTo(attributes, broker.cluster().pushStatistics(vpn(), view.name()));
         }
         return new Row(view.name().name(), attributes, SempCall.links(link(api, view.name()), childCollections()));
     }

@@ -18,7 +18,10 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The alarms of a VPN on this server: those that hold, and the last that ended (spec 5.6). */
@@ -28,6 +31,7 @@ public final class AlarmResource extends EngineResource {
     public static final Columns COLUMNS = Columns.none()
             .and(VpnCall.VPN_NAME, String.class)
             .and("alarmName", String.class)
+            .and("nodeName", String.class)
             .and("subject", String.class)
             .and("detail", String.class)
             .and("whatToDo", String.class)
@@ -43,27 +47,26 @@ public final class AlarmResource extends EngineResource {
         broker.vpn(call.vpn());
         Alarms alarms = broker.shared(Alarms.class, Alarms::new);
         String link = call.link("monitor", "alarms");
-        return ListQuery.answer(
-                call.semp(),
-                new RowListing(
-                        COLUMNS,
-                        alarms.list(call.vpn()).stream()
-                                .map(alarm -> row(link, alarm))
-                                .toList()));
+        Map<String, List<AlarmView>> byNode = new HashMap<>(broker.cluster().remoteAlarms(call.vpn()));
+        byNode.put(broker.cluster().localNode(), alarms.list(call.vpn()));
+        List<Row> rows = new ArrayList<>();
+        byNode.forEach((node, list) -> list.forEach(alarm -> rows.add(row(link, node, alarm))));
+        return ListQuery.answer(call.semp(), new RowListing(COLUMNS, rows));
     }
 
     /** Its name is its alarm, its subject and its beginning: no two have the same. */
-    private static Row row(String link, AlarmView alarm) {
+    private static Row row(String link, String node, AlarmView alarm) {
         Map<String, Object> attributes = new LinkedHashMap<>();
         attributes.put(VpnCall.VPN_NAME, alarm.vpnName());
         attributes.put("alarmName", alarm.code().slug());
+        attributes.put("nodeName", node);
         attributes.put("subject", alarm.subject());
         attributes.put("detail", alarm.detail());
         attributes.put("whatToDo", alarm.code().whatToDo());
         attributes.put("active", alarm.cleared().isEmpty());
         attributes.put("since", alarm.since().getEpochSecond());
         attributes.put("cleared", alarm.cleared().map(Instant::getEpochSecond).orElse(0L));
-        String name = alarm.code().slug() + " " + alarm.subject() + " " + alarm.since();
+        String name = alarm.code().slug() + " " + alarm.subject() + " " + alarm.since() + " " + node;
         return new Row(name, attributes, Map.of("uri", link));
     }
 }

@@ -36,6 +36,7 @@ import java.util.Map;
 public final class MonitorVpns extends EngineResource {
     public static final Columns COLUMNS = Columns.none()
             .and(VpnCall.VPN_NAME, String.class)
+            .and("ownerNode", String.class)
             .andFiguresOf(VpnStatistics.class)
             .andFiguresOf(ReplayCounts.class)
             .andFiguresOf(LiveStatistics.class)
@@ -83,6 +84,7 @@ public final class MonitorVpns extends EngineResource {
         Map<String, Object> attributes = new LinkedHashMap<>();
         attributes.put(VpnCall.VPN_NAME, vpn.vpnName());
         VpnStatistics statistics = vpn.statistics();
+        attributes.put("ownerNode", broker.cluster().owner(name).orElse(""));
         Figures.addTo(attributes, statistics);
         Figures.addTo(attributes, ReplayCounts.of(replay.counts(Caller.management(name))));
         Figures.addTo(attributes, broker.vpn(name).live().statistics());

@@ -1,0 +1,49 @@
+package io.reprise.broker.engine.cluster.management;
+
+import io.reprise.broker.model.management.AlarmView;
+import io.reprise.broker.model.management.Cluster;
+import io.reprise.broker.model.management.NodeView;
+import io.reprise.broker.model.management.PushBoard;
+import io.reprise.broker.model.management.PushStatistics;
+import io.reprise.broker.model.object.ObjectName;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * A server without a cluster configuration.
+ *
+ * @param served whether the engine serves the VPN of a name
+ */
+public record SingleNode(String localNode, Predicate<String> served, PushBoard pushes) implements Cluster {
+    @Override
+    public List<NodeView> nodes() {
+        return List.of(new NodeView(localNode, NodeView.State.STANDALONE, "", "", ""));
+    }
+
+    @Override
+    public Optional<String> owner(String vpnName) {
+        return ownsLocally(vpnName) ? Optional.of(localNode) : Optional.empty();
+    }
+
+    @Override
+    public boolean ownsLocally(String vpnName) {
+        return served.test(vpnName);
+    }
+
+    @Override
+    public Map<String, List<AlarmView>> remoteAlarms(String vpnName) {
+        return Map.of();
+    }
+
+    @Override
+    public PushStatistics pushStatistics(String vpnName, ObjectName name) {
+        return pushes.now(vpnName, name);
+    }
+
+    @Override
+    public Optional<Cluster.Calls> calls() {
+        return Optional.empty();
+    }
+}

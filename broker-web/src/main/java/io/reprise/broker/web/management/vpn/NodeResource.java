@@ -1,0 +1,67 @@
+package io.reprise.broker.web.management.vpn;
+
+import io.reprise.broker.model.management.Cluster;
+import io.reprise.broker.model.management.NodeView;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.web.broker.EngineResource;
+import io.reprise.broker.web.management.RowListing;
+import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.Columns;
+import io.reprise.broker.web.semp.ListQuery;
+import io.reprise.broker.web.semp.Row;
+import io.reprise.broker.web.semp.SempCall;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Request;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The nodes of the cluster, as this node sees them. Answers without the database or another node. */
+@Path("SEMP/v2")
+@Produces(MediaType.APPLICATION_JSON)
+public final class NodeResource extends EngineResource {
+    public static final Columns COLUMNS = Columns.none()
+            .and("nodeName", String.class)
+            .and("local", Boolean.class)
+            .and("state", String.class)
+            .and("detail", String.class)
+            .and("address", String.class)
+            .and("transactionNodeId", String.class)
+            .and("ownedMsgVpnCount", Long.class);
+
+    @GET
+    @Path("monitor/nodes")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response list(@Context UriInfo uri, @Context Request request) {
+        SempCall call = new SempCall(request.getMethod(), uri);
+        Broker broker = broker();
+        Cluster cluster = broker.cluster();
+        List<String> owners = broker.vpnNames().stream()
+                .flatMap(vpn -> cluster.owner(vpn).stream())
+                .toList();
+        List<Row> rows = cluster.nodes().stream()
+                .map(node -> row(call, node, cluster.localNode(), owners))
+                .toList();
+        return ListQuery.answer(call, new RowListing(COLUMNS, rows));
+    }
+
+    private static Row row(SempCall call, NodeView node, String localNode, List<String> owners) {
+        Map<String, Object> attributes = new LinkedHashMap<>();
+        attributes.put("nodeName", node.name());
+        attributes.put("local", node.name().equals(localNode));
+        attributes.put("state", node.state().slug());
+        attributes.put("detail", node.detail());
+        attributes.put("address", node.address());
+        attributes.put("transactionNodeId", node.transactionNodeId());
+        attributes.put("ownedMsgVpnCount", (long) Collections.frequency(owners, node.name()));
+        return new Row(node.name() + " " + node.address(), attributes, Map.of("uri", call.link("monitor", "nodes")));
+    }
+}

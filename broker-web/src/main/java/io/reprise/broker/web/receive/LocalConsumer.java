@@ -1,0 +1,46 @@
+package io.reprise.broker.web.receive;
+
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.Routing;
+import io.reprise.broker.web.json.JsonText;
+import jakarta.ws.rs.container.AsyncResponse;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** A consumer on this node. */
+record LocalConsumer(HttpConsumers consumers, Routing routing, ConsumerKey key) implements ConsumerHandle {
+    @Override
+    public void delete() {
+        consumers.delete(key);
+    }
+
+    @Override
+    public void receive(ReceiveOrder order, AsyncResponse response) {
+        HttpConsumer consumer = consumers.get(key);
+        consumer.receive(
+                AsyncReceive.of(consumer, response, order, consumers.clock().millis()));
+    }
+
+    @Override
+    public byte[] unsettled() {
+        HttpConsumer consumer = consumers.get(key);
+        consumer.beginCall();
+        consumer.endCall();
+        return JsonText.writeObject(MessageJson.of(consumer.held().all()));
+    }
+
+    @Override
+    public byte[] settle(SettleOrder order) {
+        HttpConsumer consumer = consumers.get(key);
+        consumer.beginCall();
+        try {
+            Map<String, Object> outcomes = new LinkedHashMap<>();
+            new SettleWork(routing.connect(Caller.management(key.vpn())), consumer)
+                    .run(order)
+                    .forEach((token, outcome) -> outcomes.put(token, outcome.text()));
+            return JsonText.writeObject(Map.of("settlements", outcomes));
+        } finally {
+            consumer.endCall();
+        }
+    }
+}
