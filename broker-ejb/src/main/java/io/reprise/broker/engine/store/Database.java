@@ -29,7 +29,8 @@ public final class Database implements VpnCatalog {
     private static final String UNIT = "reprise";
 
     private final DataSource dataSource;
-    private final DatabaseOptions options;
+    private final VpnOpening opening;
+    private final OwnerTable owners;
     private final SessionFactory factory;
     private final Sessions sessions;
     private final VpnRows rows;
@@ -40,7 +41,6 @@ public final class Database implements VpnCatalog {
 
     private Database(DataSource pool, DatabaseOptions options, Supplier<PoolSize> poolSize, Runnable closePool) {
         this.poolSize = poolSize;
-        this.options = options;
         this.closePool = closePool;
         dataSource = new PreparedDataSource(pool, new SessionSettings(options));
         try (Connection connection = dataSource.getConnection()) {
@@ -54,6 +54,8 @@ public final class Database implements VpnCatalog {
         factory = sessionFactory(dataSource);
         sessions = new Sessions(factory);
         rows = new VpnRows(sessions);
+        opening = new VpnOpening(dataSource, factory, options, schema, false);
+        owners = new JpaOwnerTable(dataSource, opening, options.ownerSilence(), false);
         try {
             rows.make(Broker.DEFAULT_VPN, VpnSettings.DEFAULTS);
         } catch (RuntimeException failure) {
@@ -145,7 +147,17 @@ public final class Database implements VpnCatalog {
 
     @Override
     public VpnStore openVpn(String vpn, String node) {
-        return new VpnOpening(dataSource, factory, options, schema).open(vpn, node);
+        return opening.open(vpn, node);
+    }
+
+    @Override
+    public OwnerTable owners() {
+        return owners;
+    }
+
+    @Override
+    public String identity() {
+        return sessions.call(session -> schema + "@" + Origins.mark(session));
     }
 
     @Override

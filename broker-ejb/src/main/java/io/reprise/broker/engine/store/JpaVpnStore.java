@@ -15,23 +15,21 @@ final class JpaVpnStore implements VpnStore {
     private final String vpn;
     private final Sessions sessions;
     private final PinnedLink link;
-    private final OwnerLock lock;
     private final StoreStatus status;
-    private final OwnershipCheck ownership;
+    private final Liveness liveness;
     private final EntryWriter writer;
     private final EntryReader reader;
     private final Uploads uploads;
     private final Reclaim reclaim;
     private final Checkpoints checkpoints;
 
-    JpaVpnStore(OwnerWrites writes, Set<Long> openings, Sessions sessions, PinnedLink link, OwnerLock lock) {
+    JpaVpnStore(OwnerWrites writes, Set<Long> openings, Sessions sessions, PinnedLink link, Liveness liveness) {
         this.vpn = writes.vpn();
         this.opening = writes.opening();
         this.status = writes.status();
         this.sessions = sessions;
         this.link = link;
-        this.lock = lock;
-        ownership = new OwnershipCheck(sessions, lock, writes);
+        this.liveness = liveness;
         writer = new EntryWriter(link, writes);
         reader = new EntryReader(sessions, vpn);
         uploads = new Uploads(sessions, writes);
@@ -146,7 +144,7 @@ final class JpaVpnStore implements VpnStore {
 
     @Override
     public boolean verifyOwnership() {
-        return ownership.run();
+        return liveness.renew();
     }
 
     @Override
@@ -164,7 +162,7 @@ final class JpaVpnStore implements VpnStore {
         try {
             writer.close();
         } finally {
-            lock.close();
+            liveness.release();
         }
     }
 }

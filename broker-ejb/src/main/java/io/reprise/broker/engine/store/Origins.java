@@ -58,7 +58,7 @@ final class Origins {
         }
     }
 
-    private static @Nullable Long mark(StatelessSession session) {
+    static @Nullable Long mark(StatelessSession session) {
         return session.createNativeQuery("SELECT " + MARK, Long.class).getSingleResultOrNull();
     }
 }

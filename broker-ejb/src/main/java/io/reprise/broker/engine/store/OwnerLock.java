@@ -37,8 +37,12 @@ final class OwnerLock implements AutoCloseable {
 
     private OwnerLock(DataSource dataSource, String vpn, String schema, DatabaseOptions options) {
         this.dataSource = dataSource;
-        this.name = "reprise:" + schema + ":" + unmistakable(vpn);
+        this.name = name(schema, vpn);
         this.options = options;
+    }
+
+    static String name(String schema, String vpn) {
+        return "reprise:" + schema + ":" + unmistakable(vpn);
     }
 
     /** The database takes names of locks for the same whatever their case, and bounds their length. */

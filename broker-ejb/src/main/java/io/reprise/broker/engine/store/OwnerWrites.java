@@ -4,8 +4,11 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.hibernate.StatelessSession;
 
 /**
@@ -22,12 +25,18 @@ final class OwnerWrites {
               EXISTS (SELECT 1 FROM vpn WHERE name = o.vpn AND origin_mark IS NULL)
             FROM vpn_owner o WHERE o.vpn = ?""";
 
+    private static final int CONFLICT_TRIES = 5;
+    private static final long HEARTBEAT_WAIT_MILLIS = 500;
+
     private final Sessions sessions;
     private final String vpn;
     private final SlotMark opening;
     private final StoreStatus status;
     private final AtomicLong lastTouch = new AtomicLong();
     private volatile SlotMark lastEntry;
+
+    /** Replaces the row lock on Galera, where this owner's connections may lead to different members. */
+    private final ReentrantLock galeraWrites = new ReentrantLock(true);
 
     enum Verdict {
         OWNED,
@@ -75,10 +84,59 @@ final class OwnerWrites {
      * @throws FencedException if the epoch is over or an earlier write is missing; nothing was written
      */
     void inTransaction(Consumer<StatelessSession> work) {
+        if (!status.isGalera()) {
+            inTransaction(this::lastEntry, work);
+            return;
+        }
+        galeraWrites.lock();
+        try {
+            for (int tries = 1; ; tries++) {
+                // A member is only known to have the entries that were committed before the transaction began.
+                SlotMark expected = lastEntry;
+                try {
+                    inTransaction(() -> expected, work);
+                    return;
+                } catch (StoreUnavailableException failure) {
+                    if (tries == CONFLICT_TRIES || !SqlFailure.isConflict(failure)) {
+                        throw failure;
+                    }
+                }
+            }
+        } finally {
+            galeraWrites.unlock();
+        }
+    }
+
+    /** Runs one autocommit update of the owner's row. Returns false if the epoch is over. */
+    boolean updateOwnerRow(Connection connection, String assignment) throws SQLException {
+        boolean locked = tryLockBriefly();
+        try (PreparedStatement update =
+                connection.prepareStatement("UPDATE vpn_owner SET " + assignment + " WHERE vpn = ? AND epoch = ?")) {
+            update.setString(1, vpn);
+            update.setLong(2, opening.epoch());
+            return update.executeUpdate() == 1;
+        } finally {
+            if (locked) {
+                galeraWrites.unlock();
+            }
+        }
+    }
+
+    /** A heartbeat aborts a transaction on another member, but must not wait long for one that may be stuck. */
+    private boolean tryLockBriefly() {
+        try {
+            return galeraWrites.tryLock(HEARTBEAT_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private void inTransaction(Supplier<SlotMark> expected, Consumer<StatelessSession> work) {
         AtomicLong touch = new AtomicLong();
         sessions.guarded(vpn, opening.epoch(), session -> {
             // The owner's row is locked and incremented, so the reclaimer cannot delete the entry meanwhile.
-            Stored stored = session.doReturningWork(connection -> read(connection, lastEntry));
+            Stored stored = session.doReturningWork(connection -> read(connection, expected.get()));
             if (!stored.hasLastEntry() || stored.touch() <= lastTouch.get()) {
                 throw new FencedException(describeLoss());
             }

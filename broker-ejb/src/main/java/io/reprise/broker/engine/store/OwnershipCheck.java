@@ -7,7 +7,7 @@ import java.sql.SQLException;
  * Keeps an owner's lock alive, verifies the database and renews the lease [LOG.md L9, L10]. It uses the lock's connection, so an
  * exhausted pool cannot cause a takeover. Thread-safe.
  */
-final class OwnershipCheck {
+final class OwnershipCheck implements Liveness {
     private final Sessions sessions;
     private final OwnerLock lock;
     private final OwnerWrites writes;
@@ -20,8 +20,13 @@ final class OwnershipCheck {
         this.status = writes.status();
     }
 
-    /** See {@link VpnStore#verifyOwnership}. */
-    boolean run() {
+    @Override
+    public void release() {
+        lock.close();
+    }
+
+    @Override
+    public boolean renew() {
         try {
             if (!lock.ifHeld(this::confirm)) {
                 retakeLock();

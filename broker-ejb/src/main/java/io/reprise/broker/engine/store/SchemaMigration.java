@@ -31,7 +31,8 @@ final class SchemaMigration {
             "V8__the_mark_of_a_database.sql",
             "V9__publishers_of_a_user.sql",
             "V10__client_sessions.sql",
-            "V11__doubted_deliveries.sql");
+            "V11__doubted_deliveries.sql",
+            "V12__owner_heartbeats.sql");
 
     private SchemaMigration() {}
 

@@ -14,6 +14,7 @@ enum SqlFailure {
     UNCLEAR;
 
     private static final int DUPLICATE_ENTRY = 1062;
+    private static final int DEADLOCK = 1213;
 
     /**
      * Errors of a reachable server that pass: too many connections 1040 and 1203, not ready 1047, shutting down 1053, lock wait
@@ -32,6 +33,12 @@ enum SqlFailure {
             return DUPLICATE_KEY;
         }
         return isAnswer(cause) && !PASSING.contains(cause.getErrorCode()) ? REFUSED : UNCLEAR;
+    }
+
+    /** Whether the transaction was rolled back by a deadlock, which is also how Galera reports a write conflict. */
+    static boolean isConflict(Throwable failure) {
+        SQLException cause = sqlCause(failure);
+        return cause != null && cause.getErrorCode() == DEADLOCK;
     }
 
     /** The database's own exception under those of pools and Hibernate; null if there is none. */

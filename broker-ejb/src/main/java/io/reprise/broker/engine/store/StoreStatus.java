@@ -10,17 +10,19 @@ import java.util.concurrent.atomic.AtomicReference;
 /** What the owner of a VPN last learned about its database [LOG.md L9, L10]. Any thread may read it without blocking. */
 public final class StoreStatus {
     /** For a store without a database server. Its lease does not expire. */
-    static final StoreStatus UNMONITORED = new StoreStatus(Duration.ofNanos(Long.MAX_VALUE / 2));
+    static final StoreStatus UNMONITORED = new StoreStatus(Duration.ofNanos(Long.MAX_VALUE / 2), false);
 
     private final Duration lease;
+    private final boolean galera;
     private final AtomicBoolean deliveryPaused = new AtomicBoolean();
     private final AtomicReference<String> unsafeSettings = new AtomicReference<>("");
     private volatile long leaseEndNanos;
     private volatile String writeFailure = "";
     private volatile String rollback = "";
 
-    /** The lease ends a tenth earlier than the database releases a silent owner's lock. */
-    StoreStatus(Duration ownerSilence) {
+    /** The lease ends a tenth earlier than another broker may replace a silent owner. */
+    StoreStatus(Duration ownerSilence, boolean galera) {
+        this.galera = galera;
         lease = ownerSilence.minus(ownerSilence.dividedBy(10));
         renewLease(System.nanoTime());
     }
@@ -60,6 +62,10 @@ public final class StoreStatus {
     /** Describes the commits that the database has lost; empty if it has lost none. */
     public String rollback() {
         return rollback;
+    }
+
+    boolean isGalera() {
+        return galera;
     }
 
     private boolean hasLease() {

@@ -51,6 +51,12 @@ public interface VpnCatalog extends AutoCloseable {
      */
     VpnStore openVpn(String vpn, String node);
 
+    /** Ownership by heartbeat, which replaces {@link #openVpn} in a cluster and on Galera. */
+    OwnerTable owners();
+
+    /** Identifies the stored data. It is the same on all members of a Galera cluster, and differs for a restored dump. May block. */
+    String identity();
+
     /** The stores given out are to be closed before. */
     @Override
     void close();

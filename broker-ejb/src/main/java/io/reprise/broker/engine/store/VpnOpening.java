@@ -5,8 +5,10 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.store.VpnOwner;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.hibernate.SessionFactory;
@@ -23,10 +25,12 @@ final class VpnOpening {
     private final SessionFactory factory;
     private final DatabaseOptions options;
     private final String schema;
+    private final boolean galera;
     private final Sessions sessions;
     private final VpnRows rows;
 
-    VpnOpening(DataSource dataSource, SessionFactory factory, DatabaseOptions options, String schema) {
+    VpnOpening(DataSource dataSource, SessionFactory factory, DatabaseOptions options, String schema, boolean galera) {
+        this.galera = galera;
         this.dataSource = dataSource;
         this.factory = factory;
         this.options = options;
@@ -44,16 +48,9 @@ final class VpnOpening {
             if (lock == null) {
                 throw liveOwner(vpn);
             }
-            SlotMark opening = takeOver(vpn, node);
-            link.open();
-            OwnerWrites writes = new OwnerWrites(sessions, vpn, opening, new StoreStatus(options.ownerSilence()));
-            VpnStore store = new JpaVpnStore(writes, openings(vpn), sessions, link, lock);
-            // The committer's connection is newer than the takeover, and may lead to another server.
-            if (!store.verifyOwnership()) {
-                throw new BrokerException(
-                        ErrorCode.STEPPED_DOWN, "Ownership of VPN '" + vpn + "' was lost while it was being opened");
-            }
-            return store;
+            OwnerWrites writes = new OwnerWrites(
+                    sessions, vpn, takeOver(vpn, node, session -> {}), new StoreStatus(options.ownerSilence(), galera));
+            return store(writes, link, new OwnershipCheck(sessions, lock, writes));
         } catch (Exception failure) {
             link.close();
             if (lock != null) {
@@ -61,6 +58,38 @@ final class VpnOpening {
             }
             throw DatabaseFailures.translated(failure);
         }
+    }
+
+    /** @param claim runs in the takeover's transaction, before the epoch is raised */
+    VpnStore openWithHeartbeat(OwnerRow observed, String node, Consumer<StatelessSession> claim) {
+        String vpn = observed.vpn();
+        PinnedLink link = new PinnedLink(dataSource, factory, vpn);
+        HeartbeatConnection connection = new HeartbeatConnection(
+                dataSource, galera ? null : OwnerLock.name(schema, vpn), options.ownerSilence());
+        try {
+            if (!connection.tryLock() && !observed.usesHeartbeat()) {
+                throw observed.refusal();
+            }
+            StoreStatus status = new StoreStatus(options.ownerSilence().dividedBy(2), galera);
+            OwnerWrites writes = new OwnerWrites(sessions, vpn, takeOver(vpn, node, claim), status);
+            return store(writes, link, new Heartbeat(connection, writes));
+        } catch (SQLException | RuntimeException failure) {
+            link.close();
+            connection.close(unused -> {});
+            throw DatabaseFailures.translated(failure);
+        }
+    }
+
+    private VpnStore store(OwnerWrites writes, PinnedLink link, Liveness liveness) throws SQLException {
+        link.open();
+        VpnStore store = new JpaVpnStore(writes, openings(writes.vpn()), sessions, link, liveness);
+        // The committer's connection is newer than the takeover, and may lead to another server.
+        if (!store.verifyOwnership()) {
+            throw new BrokerException(
+                    ErrorCode.STEPPED_DOWN,
+                    "Ownership of VPN '" + writes.vpn() + "' was lost while it was being opened");
+        }
+        return store;
     }
 
     private BrokerException liveOwner(String vpn) {
@@ -73,10 +102,10 @@ final class VpnOpening {
                 "VPN '" + vpn + "' in schema '" + schema + "' is owned by " + who + ", which is alive");
     }
 
-    private SlotMark takeOver(String vpn, String node) {
+    private SlotMark takeOver(String vpn, String node, Consumer<StatelessSession> claim) {
         for (int tries = 1; ; tries++) {
             try {
-                return sessions.inTransaction(session -> takeOver(session, vpn, node));
+                return sessions.inTransaction(session -> takeOver(session, vpn, node, claim));
             } catch (RuntimeException failure) {
                 if (tries == TAKEOVER_TRIES || SqlFailure.of(failure) == SqlFailure.REFUSED) {
                     throw failure;
@@ -85,9 +114,11 @@ final class VpnOpening {
         }
     }
 
-    private static SlotMark takeOver(StatelessSession session, String vpn, String node) {
+    private static SlotMark takeOver(
+            StatelessSession session, String vpn, String node, Consumer<StatelessSession> claim) {
         // A newer broker may have migrated the schema while this one stood by.
         session.doWork(SchemaMigration::requireSupported);
+        claim.accept(session);
         LogEntry opening = new Takeover(session, vpn, node).run();
         keepCheckpointAhead(session, opening);
         if (Origins.renewIfRestored(session, vpn, opening.commitNo())) {

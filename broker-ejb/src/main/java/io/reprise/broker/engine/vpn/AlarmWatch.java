@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.duty.Duty;
+import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.state.VpnFigures;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.Alarms;
@@ -26,12 +27,20 @@ final class AlarmWatch implements Duty {
     private final Supplier<String> databaseFault;
     private final InstantSource clock;
     private final Limits limits;
+    private final OwnerDirectory owners;
     private final SpoolAlarms spools;
     private long oldestPreparedCommitNo;
     private Instant oldestPreparedSince = Instant.EPOCH;
 
     /** @param databaseFault why the database cannot be used; empty if it can */
-    AlarmWatch(VpnLife life, Alarms alarms, Supplier<String> databaseFault, InstantSource clock, Limits limits) {
+    AlarmWatch(
+            VpnLife life,
+            Alarms alarms,
+            Supplier<String> databaseFault,
+            InstantSource clock,
+            Limits limits,
+            OwnerDirectory owners) {
+        this.owners = owners;
         this.limits = limits;
         this.life = life;
         this.alarms = alarms;
@@ -57,7 +66,7 @@ final class AlarmWatch implements Duty {
         String failure = life.failure();
         set(AlarmCode.DATABASE_AWAY, !fault.isEmpty(), fault);
         set(AlarmCode.VPN_NOT_SERVED, fault.isEmpty() && !failure.isEmpty(), failure);
-        set(AlarmCode.VPN_STANDS_BY, life.status() == VpnStatus.FENCED || life.isServedElsewhere(), life.detail());
+        standby();
         set(AlarmCode.CLOCK_REFUSED, life.isClockRefused(), "this machine's clock jumped");
         Tenure tenure = life.tenureOrNull();
         database(tenure);
@@ -66,6 +75,18 @@ final class AlarmWatch implements Duty {
         if (tenure != null) {
             spools.look(tenure.core());
         }
+    }
+
+    /** In a cluster, another owner is normal as long as this node can reach it. */
+    private void standby() {
+        boolean elsewhere = life.status() == VpnStatus.FENCED || life.isServedElsewhere();
+        boolean clustered = owners.membership().isPresent();
+        boolean owned =
+                owners.owner(life.vpn()).filter(owner -> !owner.released()).isPresent();
+        set(
+                AlarmCode.VPN_STANDS_BY,
+                elsewhere && (!clustered || (owned && !owners.isOwnedByMember(life.vpn()))),
+                life.detail() + (clustered ? "; the owner is not in this node's cluster view" : ""));
     }
 
     private void database(@Nullable Tenure tenure) {

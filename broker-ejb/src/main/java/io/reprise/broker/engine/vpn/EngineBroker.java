@@ -7,6 +7,7 @@ import io.reprise.broker.engine.endpoint.VpnConfig;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.metrics.EndpointSeries;
 import io.reprise.broker.engine.metrics.EngineMetrics;
+import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.redelivery.RedeliveryService;
 import io.reprise.broker.engine.replay.ReplayService;
 import io.reprise.broker.engine.routing.RoutingService;
@@ -104,6 +105,7 @@ public final class EngineBroker implements Broker {
         shared.put(FeatureHost.class, features);
         shared.put(Events.class, events);
         shared.put(Alarms.class, alarms);
+        shared.put(OwnerDirectory.class, vpns.ownership().directory());
         metrics.pushesFrom(each -> vpns.names()
                 .forEach(vpn ->
                         each.accept(vpn, shared(PushBoard.class, PushBoard::new).ofPoints(vpn))));
@@ -139,6 +141,7 @@ public final class EngineBroker implements Broker {
         boolean done = false;
         try {
             List<VpnLife> others = broker.connect();
+            broker.vpns.ownership().awaitVerdict(DEFAULT_VPN);
             broker.life(DEFAULT_VPN).openNow();
             others.forEach(VpnLife::tryOpen);
             broker.watchVpns();
@@ -205,6 +208,7 @@ public final class EngineBroker implements Broker {
         SteadyDuty watch = new SteadyDuty("VPN discovery", () -> vpns.look(STOP_LIMIT));
         long millis = parts.settings().dutyInterval().toMillis();
         try {
+            vpns.watchOwners();
             vpnWatch = parts.threads().duties().scheduleWithFixedDelay(watch, 0, millis, TimeUnit.MILLISECONDS);
             historyWatch = parts.threads()
                     .duties()

@@ -46,6 +46,7 @@ final class EngineVpns {
     private final Alarms alarms;
     private final Events events;
     private final VpnCapacity capacity;
+    private final VpnOwnership ownership;
     private volatile boolean closed;
 
     /**
@@ -61,6 +62,7 @@ final class EngineVpns {
             Events events) {
         this.database = database;
         this.capacity = new VpnCapacity(database);
+        this.ownership = new VpnOwnership(database, parts);
         this.databaseTrouble = databaseTrouble;
         this.parts = parts;
         this.metrics = metrics;
@@ -131,6 +133,24 @@ final class EngineVpns {
                 .forEach(life -> forget(life, wait));
     }
 
+    VpnOwnership ownership() {
+        return ownership;
+    }
+
+    /** Opens vacant VPNs as soon as it is this node's turn, including those that another node has just created. */
+    void watchOwners() {
+        ownership.watch(election -> {
+            Set<String> known = Set.copyOf(vpns.keySet());
+            List<String> created = election.read().stream()
+                    .filter(name -> !known.contains(name))
+                    .toList();
+            enterAll(created).forEach(life -> life.openSoon(0));
+            election.due().stream()
+                    .flatMap(name -> Stream.ofNullable(find(name)))
+                    .forEach(VpnLife::ownerGone);
+        });
+    }
+
     /** Takes a VPN in, not opened yet; null if it is known already, and opened by whoever took it in. */
     @Nullable
     VpnLife enter(String name) {
@@ -178,11 +198,14 @@ final class EngineVpns {
             throw new BrokerException(
                     ErrorCode.LIVE_OWNER_EXISTS, "VPN '" + name + "' is left to the broker that owns VPN 'default'");
         }
+        if (closed) {
+            throw new BrokerException(ErrorCode.LIVE_OWNER_EXISTS, "This broker is stopping");
+        }
         capacity.reserve(name);
-        return database.get().openVpn(name, parts.settings().node());
+        return ownership.takeOver(name);
     }
 
-    /** A server is ready only if it serves every VPN, so they all go to the owner of the default VPN [LOG.md L10]. */
+    /** Outside a cluster, a server is ready only if it owns every VPN, so they all follow the default VPN [LOG.md L10]. */
     private void followDefaultVpn() {
         // Listed first, so that VPNs opened after a takeover of the default VPN are not released.
         List<Tenure> served = tenures().toList();
@@ -194,7 +217,7 @@ final class EngineVpns {
 
     private boolean isStandby() {
         VpnLife first = find(Broker.DEFAULT_VPN);
-        return first != null && first.isServedElsewhere();
+        return !ownership.isClustered() && first != null && first.isServedElsewhere();
     }
 
     private Stream<Tenure> tenures() {
@@ -203,7 +226,8 @@ final class EngineVpns {
 
     private @Nullable ScheduledFuture<?> watchAlarms(VpnLife life) {
 
-        AlarmWatch watch = new AlarmWatch(life, alarms, databaseTrouble, parts.clock(), AlarmWatch.Limits.USUAL);
+        AlarmWatch watch = new AlarmWatch(
+                life, alarms, databaseTrouble, parts.clock(), AlarmWatch.Limits.USUAL, ownership.directory());
         SteadyDuty duty = new SteadyDuty("alarm watch of VPN '" + life.vpn() + "'", () -> {
             // On this thread, because an exhausted pool blocks the background tasks.
             capacity.recheck(life);
@@ -238,7 +262,8 @@ final class EngineVpns {
 
     /** What running VPNs' last look at the database found wrong; empty if nothing, or if none runs. */
     String databaseFault() {
-        return first(Tenure::databaseFault);
+        String fault = first(Tenure::databaseFault);
+        return fault.isEmpty() ? ownership.databaseFault() : fault;
     }
 
     /** The database settings that could lose commits; empty if there are none, or if no VPN runs. */
@@ -265,6 +290,7 @@ final class EngineVpns {
         all.forEach(VpnLife::beginDrain);
         within(drain, Duration.ZERO, all, VpnLife::drain);
         within(stop, LEAST_STOP, all, VpnLife::stop);
+        ownership.close();
     }
 
     /** Each gets what those before it have left of the time. */

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,9 @@ final class VpnLife implements LocalVpn {
     private volatile @Nullable DamagedVpn damaged;
     /** Whether another owned it when it was last tried to open. */
     private volatile boolean standsBy;
+
+    /** Identifies the scheduled attempt to open the VPN. Whoever clears it makes the attempt. */
+    private final AtomicReference<@Nullable Object> nextAttempt = new AtomicReference<>();
 
     private final CountDownLatch tried = new CountDownLatch(1);
     private volatile CountDownLatch ended = new CountDownLatch(0);
@@ -300,8 +304,25 @@ final class VpnLife implements LocalVpn {
 
     /** Opens the VPN in the background, again and again until that works or it is stopped. */
     void openSoon(long delayMillis) {
+        Object attempt = new Object();
+        nextAttempt.set(attempt);
+        schedule(delayMillis, () -> {
+            if (nextAttempt.compareAndSet(attempt, null)) {
+                tryOpen();
+            }
+        });
+    }
+
+    /** Brings forward the next attempt of a VPN that stands by. */
+    void ownerGone() {
+        if (standsBy && nextAttempt.getAndSet(null) != null) {
+            schedule(0, () -> tryOpen(false));
+        }
+    }
+
+    private void schedule(long delayMillis, Runnable attempt) {
         try {
-            parts.threads().duties().schedule(this::tryOpen, delayMillis, TimeUnit.MILLISECONDS);
+            parts.threads().duties().schedule(attempt, delayMillis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             LOG.log(System.Logger.Level.WARNING, "opening of VPN '" + vpn + "' refused: the server is stopping", e);
         }
@@ -309,6 +330,11 @@ final class VpnLife implements LocalVpn {
 
     /** Opens the VPN on this thread; what fails is told by its status, and tried again in the background. */
     void tryOpen() {
+        tryOpen(standsBy);
+    }
+
+    /** @param looks whether the attempt may wait for a live owner */
+    private void tryOpen(boolean looks) {
         if (gone || status() == VpnStatus.STOPPED) {
             return;
         }
@@ -318,7 +344,6 @@ final class VpnLife implements LocalVpn {
             return;
         }
         damaged = null;
-        boolean looks = standsBy;
         if (looks && !parts.standbyLook().tryAcquire()) {
             openSoon(RETRY_MILLIS);
             return;

@@ -12,11 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /** A catalog of {@link InMemoryVpnStore}s. Its content survives {@link #close}, as a database's does. Thread-safe. */
 public final class InMemoryVpnCatalog implements VpnCatalog {
     private final Map<String, InMemoryVpnStore> stores = new TreeMap<>();
     private final InstantSource clock;
+    private final InMemoryOwnerTable owners = new InMemoryOwnerTable(this);
+    private final String identity = UUID.randomUUID().toString();
     private volatile PoolSize poolSize = new PoolSize(Integer.MAX_VALUE, false);
 
     public InMemoryVpnCatalog(InstantSource clock) {
@@ -89,10 +92,24 @@ public final class InMemoryVpnCatalog implements VpnCatalog {
     }
 
     @Override
-    public synchronized VpnStore openVpn(String vpn, String node) {
+    public synchronized InMemoryVpnStore openVpn(String vpn, String node) {
         InMemoryVpnStore owned = store(vpn).takeOver();
         stores.put(vpn, owned);
         return owned;
+    }
+
+    synchronized List<InMemoryVpnStore> stores() {
+        return vpnNames().stream().map(stores::get).toList();
+    }
+
+    @Override
+    public InMemoryOwnerTable owners() {
+        return owners;
+    }
+
+    @Override
+    public String identity() {
+        return identity;
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,8 @@ public final class InMemoryVpnStore implements VpnStore {
     private @Nullable String refusal;
     private boolean away;
     private boolean interrupted;
+    private final AtomicLong heartbeats = new AtomicLong();
+    private volatile boolean closed;
 
     /** What can be made to fail. */
     public enum Call {
@@ -375,7 +378,17 @@ public final class InMemoryVpnStore implements VpnStore {
 
     @Override
     public boolean verifyOwnership() {
-        return read(() -> rows.epoch == epoch);
+        boolean owned = read(() -> rows.epoch == epoch);
+        heartbeats.incrementAndGet();
+        return owned;
+    }
+
+    long heartbeats() {
+        return heartbeats.get();
+    }
+
+    boolean isClosed() {
+        return closed;
     }
 
     @Override
@@ -396,6 +409,7 @@ public final class InMemoryVpnStore implements VpnStore {
 
     @Override
     public void close() {
+        closed = true;
         interruptAppend();
     }
 

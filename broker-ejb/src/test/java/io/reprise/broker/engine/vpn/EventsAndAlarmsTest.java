@@ -6,6 +6,7 @@ import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
@@ -31,8 +32,8 @@ class EventsAndAlarmsTest {
     private final TestVpn broker = TestVpn.start();
     private final Alarms alarms = new Alarms();
     private String databaseFault = "";
-    private final AlarmWatch watch =
-            new AlarmWatch(broker.life, alarms, () -> databaseFault, broker.clock, AlarmWatch.Limits.USUAL);
+    private final AlarmWatch watch = new AlarmWatch(
+            broker.life, alarms, () -> databaseFault, broker.clock, AlarmWatch.Limits.USUAL, new OwnerDirectory());
 
     @AfterEach
     void close() {

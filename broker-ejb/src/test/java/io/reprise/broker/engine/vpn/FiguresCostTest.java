@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.CommitListener;
 import io.reprise.broker.engine.metrics.EngineMetrics;
+import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.Alarms;
@@ -35,8 +36,8 @@ class FiguresCostTest {
     private final TestVpn broker = TestVpn.start(
             settings -> settings.withPublishTimeout(Duration.ofMinutes(5)).withCheckpointInterval(Duration.ofHours(1)));
     private final EngineMetrics metrics = new EngineMetrics();
-    private final AlarmWatch watch =
-            new AlarmWatch(broker.life, new Alarms(), () -> "", broker.clock, AlarmWatch.Limits.USUAL);
+    private final AlarmWatch watch = new AlarmWatch(
+            broker.life, new Alarms(), () -> "", broker.clock, AlarmWatch.Limits.USUAL, new OwnerDirectory());
 
     @AfterEach
     void close() {

@@ -7,6 +7,7 @@ import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
@@ -45,7 +46,7 @@ class VpnAlarmsTest {
     }
 
     private AlarmWatch watch(AlarmWatch.Limits limits) {
-        return new AlarmWatch(broker.life, alarms, () -> "", broker.clock, limits);
+        return new AlarmWatch(broker.life, alarms, () -> "", broker.clock, limits, new OwnerDirectory());
     }
 
     private boolean holds(AlarmCode code) {

@@ -1,0 +1,58 @@
+package io.reprise.broker.engine.store;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/** Verifies the database, updates the owner's row and renews the lease [LOG.md L9, L10]. Thread-safe. */
+final class Heartbeat implements Liveness {
+    private final HeartbeatConnection connection;
+    private final OwnerWrites writes;
+    private final StoreStatus status;
+    private volatile boolean released;
+
+    Heartbeat(HeartbeatConnection connection, OwnerWrites writes) {
+        this.connection = connection;
+        this.writes = writes;
+        this.status = writes.status();
+    }
+
+    /** Reconnects once without waiting for the next interval, because the other nodes are counting. */
+    @Override
+    public synchronized boolean renew() {
+        for (boolean retried = false; !released; retried = true) {
+            try {
+                return beat();
+            } catch (SQLException failure) {
+                connection.discard();
+                status.endLease();
+                if (retried) {
+                    throw new StoreUnavailableException(SqlFailure.text(failure), failure);
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean beat() throws SQLException {
+        Connection open = connection.get();
+        long askedNanos = System.nanoTime();
+        // Verified first, because incrementing the counter could hide a lost write.
+        if (writes.verify(open) != OwnerWrites.Verdict.OWNED || !writes.updateOwnerRow(open, "touch = touch + 1")) {
+            status.endLease();
+            return false;
+        }
+        connection.tryLock();
+        status.readSettings(open);
+        status.renewLease(askedNanos);
+        return true;
+    }
+
+    @Override
+    public void release() {
+        released = true;
+        synchronized (this) {
+            status.endLease();
+            connection.close(open -> writes.updateOwnerRow(open, "released = TRUE"));
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.reprise.broker.engine.vpn;
+
+import io.reprise.broker.engine.duty.SteadyDuty;
+import io.reprise.broker.engine.owner.OwnerDirectory;
+import io.reprise.broker.engine.owner.OwnerElection;
+import io.reprise.broker.engine.store.OwnerTable;
+import io.reprise.broker.engine.store.VpnCatalog;
+import io.reprise.broker.engine.store.VpnStore;
+import io.reprise.broker.engine.vpn.EngineThreads.Repetition;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Acquires VPNs by heartbeat in a cluster and on Galera, and otherwise by the database's named lock [LOG.md L10]. Thread-safe. */
+final class VpnOwnership {
+    private final OwnerDirectory directory = new OwnerDirectory();
+    private final Supplier<VpnCatalog> database;
+    private final Tenure.EngineParts parts;
+    private @Nullable OwnerElection election;
+    private volatile @Nullable SteadyDuty watch;
+    private Repetition reads = () -> {};
+    private boolean closed;
+
+    VpnOwnership(Supplier<VpnCatalog> database, Tenure.EngineParts parts) {
+        this.database = database;
+        this.parts = parts;
+    }
+
+    OwnerDirectory directory() {
+        return directory;
+    }
+
+    boolean isClustered() {
+        return directory.membership().isPresent();
+    }
+
+    private synchronized Optional<OwnerElection> election() {
+        OwnerTable table = database.get().owners();
+        if (election == null && (isClustered() || table.requiresHeartbeat())) {
+            election = new OwnerElection(table, directory, parts.settings().node(), parts.clock());
+        }
+        return Optional.ofNullable(election);
+    }
+
+    VpnStore takeOver(String vpn) {
+        return election()
+                .map(by -> by.takeOver(vpn))
+                .orElseGet(() -> database.get().openVpn(vpn, parts.settings().node()));
+    }
+
+    /** For a start that tries only once: a single read cannot tell a live owner from a killed one. */
+    void awaitVerdict(String vpn) {
+        election().ifPresent(by -> by.awaitVerdict(vpn));
+    }
+
+    /** Starts reading the heartbeats, if they are used, on a thread of their own. */
+    synchronized void watch(Consumer<OwnerElection> read) {
+        election().filter(by -> !closed).ifPresent(by -> {
+            SteadyDuty task = new SteadyDuty("reading the owners of the VPNs", () -> read.accept(by));
+            watch = task;
+            reads = parts.threads().ownership().start(by.readInterval().toMillis(), task);
+        });
+    }
+
+    /** Why the heartbeats could not be read; empty if they could. */
+    String databaseFault() {
+        SteadyDuty task = watch;
+        return task == null ? "" : task.lastFault();
+    }
+
+    synchronized void close() {
+        closed = true;
+        reads.close();
+    }
+}
