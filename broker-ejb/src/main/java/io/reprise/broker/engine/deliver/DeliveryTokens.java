@@ -25,7 +25,7 @@ public final class DeliveryTokens {
     private static final int EPOCH_MASK = (1 << (Long.SIZE - 1 - SEQUENCE_BITS)) - 1;
     private static final AtomicInteger EPOCHS = new AtomicInteger();
 
-    private final long epoch = EPOCHS.incrementAndGet() & EPOCH_MASK;
+    private final long epoch = reserveRange() >>> SEQUENCE_BITS;
     private final AtomicLong last = new AtomicLong(epoch << SEQUENCE_BITS);
     private final Map<Long, Entry> entries = new ConcurrentHashMap<>();
     private final ReferenceQueue<EngineDelivery> unreachable = new ReferenceQueue<>();
@@ -39,7 +39,10 @@ public final class DeliveryTokens {
         }
     }
 
-    long next() {
+    /** Returns the start of a range of tokens that no other epoch or link in this JVM uses. */
+public static long reserveRange() { return (long) (EPOCHS.incrementAndGet() & EPOCH_MASK) << SEQUENCE_BITS; }
+
+long next() {
         return last.incrementAndGet();
     }
 

@@ -203,7 +203,10 @@ public final class EngineDelivery implements Delivery {
         return outlook.suspect() || outlook.strikes().isPresent();
     }
 
-    boolean isLastAttemptOfSuspect() {
+    /** Its consumer's node is gone. Further attempts are recorded before they start, as after a crash [LOG.md L24]. */
+public void markSuspect() { session.dispatch().remoteReturns().suspect(this); }
+
+boolean isLastAttemptOfSuspect() {
         return outlook.suspect() && policy().isExhausted(deliveryCount);
     }
 

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +13,8 @@ final class RemoteNotes {
     private static final int ALARM_STRIKES = 10;
 
     private final Map<Long, Integer> strikes = new HashMap<>(0);
-    private final TreeSet<Long> oftenStruck = new TreeSet<>();
+    private final Set<Long> suspects = new HashSet<>(0);
+private final TreeSet<Long> oftenStruck = new TreeSet<>();
     private final Map<Long, Map<EngineSession, Refusals>> refusals = new HashMap<>(0);
 
     private static final class Refusals {
@@ -52,7 +55,13 @@ final class RemoteNotes {
         return known != null && known.withheld;
     }
 
-    void forget(long msgId) {
+    void suspect(long msgId) { suspects.add(msgId); }
+
+/** Whether another node had the message when its link ended. */
+boolean isSuspect(long msgId) { return !suspects.isEmpty() && suspects.contains(msgId); }
+
+void forget(long msgId) {
+suspects.remove(msgId);
         if (strikes.remove(msgId) != null) {
             oftenStruck.remove(msgId);
         }

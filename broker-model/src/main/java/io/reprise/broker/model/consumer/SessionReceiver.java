@@ -175,7 +175,8 @@ final class SessionReceiver implements Receiver {
     }
 
     private @Nullable Delivery take(boolean drain) {
-        Delivery next = session.takeNow();
+        waiting |= !handler.linger().isZero() && session.takeAhead(1);
+Delivery next = session.takeNow();
         waiting |= next == null;
         if (next != null || drain || !isOpen()) {
             return next;

@@ -61,7 +61,15 @@ public interface DeliverySession extends AutoCloseable {
     /** The message was not shown to the application after all: it returns to its place uncounted. */
     void giveBack(Delivery delivery);
 
-    /** Withdraws {@link #whenAvailable}, so that a wake-up goes to another session. */
+    /**
+     * Announces that the caller takes further messages as soon as it has acknowledged the latest one. A session of another node's VPN then
+     * fetches them during that commit, and {@link #takeNow} may return null while they are on their way.
+     *
+     * @return whether the caller must call {@link #cancelWait} when it stops taking messages
+     */
+default boolean takeAhead(int messages) { return false; }
+
+/** Withdraws {@link #whenAvailable}, so that a wake-up goes to another session. */
     default void cancelWait() {}
 
     /** Names what runs when the flow or session closes, on a broker thread that must not be held. It may run more than once. */

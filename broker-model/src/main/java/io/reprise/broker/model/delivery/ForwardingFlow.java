@@ -12,7 +12,10 @@ public abstract class ForwardingFlow implements Flow {
         this.flow = flow;
     }
 
-    @Override
+    /** Returns the flow that all wrappers forward to. */
+public static Flow unwrap(Flow flow) { return flow instanceof ForwardingFlow wrapper ? unwrap(wrapper.flow) : flow; }
+
+@Override
     public DeliverySession openSession() {
         return flow.openSession();
     }
