@@ -20,4 +20,7 @@ public interface LinkHandler {
 
     /** Releases the state. Called once, after the last frame, on a worker that may block. The node's next link waits for it. */
     default void ended(String reason) {}
+
+    /** Called after {@link #ended}, once none of the link's operations is running. Must not block. */
+    default void settled() {}
 }

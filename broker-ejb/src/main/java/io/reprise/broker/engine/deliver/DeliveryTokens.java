@@ -40,9 +40,11 @@ public final class DeliveryTokens {
     }
 
     /** Returns the start of a range of tokens that no other epoch or link in this JVM uses. */
-public static long reserveRange() { return (long) (EPOCHS.incrementAndGet() & EPOCH_MASK) << SEQUENCE_BITS; }
+    public static long reserveRange() {
+        return (long) (EPOCHS.incrementAndGet() & EPOCH_MASK) << SEQUENCE_BITS;
+    }
 
-long next() {
+    long next() {
         return last.incrementAndGet();
     }
 

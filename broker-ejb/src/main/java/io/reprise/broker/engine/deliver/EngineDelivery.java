@@ -204,9 +204,11 @@ public final class EngineDelivery implements Delivery {
     }
 
     /** Its consumer's node is gone. Further attempts are recorded before they start, as after a crash [LOG.md L24]. */
-public void markSuspect() { session.dispatch().remoteReturns().suspect(this); }
+    public void markSuspect() {
+        session.dispatch().remoteReturns().suspect(this);
+    }
 
-boolean isLastAttemptOfSuspect() {
+    boolean isLastAttemptOfSuspect() {
         return outlook.suspect() && policy().isExhausted(deliveryCount);
     }
 

@@ -123,7 +123,8 @@ final class HandOver {
             return new Outlook(
                     soFar,
                     monitor.horizon().isBeyond(priority, msgId),
-                    suspect || monitor.places().remote().isSuspect(msgId), monitor.places().remote().strikes(msgId));
+                    suspect || monitor.places().remote().isSuspect(msgId),
+                    monitor.places().remote().strikes(msgId));
         }
     }
 

@@ -1,11 +1,11 @@
 package io.reprise.broker.engine.deliver;
 
-import java.util.HashSet;
-import java.util.Set;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** What remote consumers have done with the messages of an endpoint. Guarded by the {@link DispatchMonitor}. */
@@ -14,7 +14,7 @@ final class RemoteNotes {
 
     private final Map<Long, Integer> strikes = new HashMap<>(0);
     private final Set<Long> suspects = new HashSet<>(0);
-private final TreeSet<Long> oftenStruck = new TreeSet<>();
+    private final TreeSet<Long> oftenStruck = new TreeSet<>();
     private final Map<Long, Map<EngineSession, Refusals>> refusals = new HashMap<>(0);
 
     private static final class Refusals {
@@ -55,13 +55,17 @@ private final TreeSet<Long> oftenStruck = new TreeSet<>();
         return known != null && known.withheld;
     }
 
-    void suspect(long msgId) { suspects.add(msgId); }
+    void suspect(long msgId) {
+        suspects.add(msgId);
+    }
 
-/** Whether another node had the message when its link ended. */
-boolean isSuspect(long msgId) { return !suspects.isEmpty() && suspects.contains(msgId); }
+    /** Whether another node had the message when its link ended. */
+    boolean isSuspect(long msgId) {
+        return !suspects.isEmpty() && suspects.contains(msgId);
+    }
 
-void forget(long msgId) {
-suspects.remove(msgId);
+    void forget(long msgId) {
+        suspects.remove(msgId);
         if (strikes.remove(msgId) != null) {
             oftenStruck.remove(msgId);
         }

@@ -39,10 +39,14 @@ final class RemoteReturns {
     }
 
     void suspect(EngineDelivery delivery) {
-synchronized (monitor) { if (monitor.places().claims().isOf(delivery)) { monitor.places().remote().suspect(delivery.msgId()); } }
-}
+        synchronized (monitor) {
+            if (monitor.places().claims().isOf(delivery)) {
+                monitor.places().remote().suspect(delivery.msgId());
+            }
+        }
+    }
 
-/** Releases a delivery. Repeated releases are delayed, because a consumer with credit would otherwise spin. */
+    /** Releases a delivery. Repeated releases are delayed, because a consumer with credit would otherwise spin. */
     void releaseWithBackoff(EngineDelivery delivery) {
         release(delivery, places -> {
             if (places.remote().released(delivery) >= DELAYED_FROM_RELEASE) {

@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VpnDispatch {
     private final DispatchContext context;
+    private final LockTable locks;
     private final Map<Long, EndpointDispatch> endpoints = new ConcurrentHashMap<>();
     /** What deleted endpoints have counted; guarded by itself. */
     private final DispatchCounters gone = new DispatchCounters();
@@ -56,6 +57,7 @@ public final class VpnDispatch {
 
     public VpnDispatch(DispatchContext context) {
         this.context = context;
+        this.locks = new LockTable(context.tokens());
         this.arrivalTimes = new ArrivalTimes(context.reader()::cachedSlot, context.reader()::slot);
     }
 
@@ -188,6 +190,7 @@ public final class VpnDispatch {
 
     /** Every flow ends; what is presented may still be settled. */
     public void endAll(String reason) {
+        locks.end(reason);
         endpoints.values().forEach(dispatch -> dispatch.end(ErrorCode.VPN_DOWN, reason));
     }
 
@@ -362,5 +365,9 @@ public final class VpnDispatch {
     private @Nullable EndpointDispatch generation(long endpointId, int generation) {
         EndpointDispatch dispatch = endpoints.get(endpointId);
         return dispatch != null && dispatch.backlogs().isLive(generation) ? dispatch : null;
+    }
+
+    public LockTable locks() {
+        return locks;
     }
 }

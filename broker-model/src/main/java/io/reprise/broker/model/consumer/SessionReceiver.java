@@ -176,7 +176,7 @@ final class SessionReceiver implements Receiver {
 
     private @Nullable Delivery take(boolean drain) {
         waiting |= !handler.linger().isZero() && session.takeAhead(1);
-Delivery next = session.takeNow();
+        Delivery next = session.takeNow();
         waiting |= next == null;
         if (next != null || drain || !isOpen()) {
             return next;

@@ -67,9 +67,11 @@ public interface DeliverySession extends AutoCloseable {
      *
      * @return whether the caller must call {@link #cancelWait} when it stops taking messages
      */
-default boolean takeAhead(int messages) { return false; }
+    default boolean takeAhead(int messages) {
+        return false;
+    }
 
-/** Withdraws {@link #whenAvailable}, so that a wake-up goes to another session. */
+    /** Withdraws {@link #whenAvailable}, so that a wake-up goes to another session. */
     default void cancelWait() {}
 
     /** Names what runs when the flow or session closes, on a broker thread that must not be held. It may run more than once. */

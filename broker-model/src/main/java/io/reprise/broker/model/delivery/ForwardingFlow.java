@@ -13,9 +13,11 @@ public abstract class ForwardingFlow implements Flow {
     }
 
     /** Returns the flow that all wrappers forward to. */
-public static Flow unwrap(Flow flow) { return flow instanceof ForwardingFlow wrapper ? unwrap(wrapper.flow) : flow; }
+    public static Flow unwrap(Flow flow) {
+        return flow instanceof ForwardingFlow wrapper ? unwrap(wrapper.flow) : flow;
+    }
 
-@Override
+    @Override
     public DeliverySession openSession() {
         return flow.openSession();
     }

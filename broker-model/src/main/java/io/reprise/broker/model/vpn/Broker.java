@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The broker of this server: its VPNs, and what says how it fares. A plain, thread-safe object; any thread may call it. */
@@ -107,6 +108,11 @@ public interface Broker {
      * one archive, one for each place that configures it.
      */
     <T> T shared(Class<T> type, Supplier<T> maker);
+
+    /** Returns the coordination between the nodes of a cluster; empty on a single server. */
+    default Optional<Coordination> coordination() {
+        return Optional.empty();
+    }
 
     /** Writes every metric as Prometheus text. */
     void writeMetrics(OutputStream out) throws IOException;

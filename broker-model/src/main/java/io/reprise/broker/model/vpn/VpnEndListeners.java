@@ -13,6 +13,7 @@ import java.util.function.Predicate;
  */
 public final class VpnEndListeners {
     private final Map<Consumer<BrokerException>, String> vpnByListener = new ConcurrentHashMap<>();
+    private volatile boolean stopped;
 
     /**
      * Registers a listener, which is called at most once and must not block or throw.
@@ -24,7 +25,12 @@ public final class VpnEndListeners {
         return () -> vpnByListener.remove(listener);
     }
 
+    public boolean hasBrokerStopped() {
+        return stopped;
+    }
+
     public void brokerStopped() {
+        stopped = true;
         ended(any -> true, "The broker has stopped");
     }
 

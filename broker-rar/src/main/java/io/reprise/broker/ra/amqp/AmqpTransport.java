@@ -3,6 +3,7 @@ package io.reprise.broker.ra.amqp;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.wire.CloseReason;
 import io.reprise.broker.ra.amqp.message.Address;
@@ -168,21 +169,44 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
                             "idle-time-out must be at least 100 ms, and max-frame-size at least 512"));
             return;
         }
+        if (!Termini.has(proton.getRemoteDesiredCapabilities(), SOLE_CONNECTION)) {
+            open(proton, admitted, () -> {});
+            return;
+        }
+        String containerId = proton.getRemoteContainerId();
+        reader.hold();
+        wire.blocking(
+                () -> reserve(admitted.vpnName(), containerId),
+                freeId -> {
+                    if (wire.isOpen()) {
+                        open(proton, admitted, freeId);
+                        reader.resume();
+                    } else {
+                        wire.blocking(freeId);
+                    }
+                },
+                this::refuseContainerId);
+    }
+
+    private Runnable reserve(String vpnName, String containerId) {
         try {
-            Runnable freeId = Termini.has(proton.getRemoteDesiredCapabilities(), SOLE_CONNECTION)
-                    ? wire.context()
-                            .broker()
-                            .shared(ClientIds.class, ClientIds::new)
-                            .take(admitted.vpnName(), proton.getRemoteContainerId())
-                    : () -> {};
-            open(proton, admitted, freeId);
+            return ClientIds.of(wire.context().broker())
+                    .take(vpnName, containerId, displaced -> wire.execute(() -> refuseContainerId(displaced)));
         } catch (InvalidClientIDException e) {
+            throw new BrokerException(ErrorCode.ALREADY_EXISTS, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private void refuseContainerId(BrokerException cause) {
+        if (cause.code() == ErrorCode.ALREADY_EXISTS) {
             disconnect(
                     CloseReason.LOGIN_REFUSED,
                     new ErrorCondition(
                             AmqpError.INVALID_FIELD,
-                            e.getMessage(),
+                            cause.getMessage(),
                             Map.of(Symbol.valueOf("invalid-field"), Symbol.valueOf("container-id"))));
+        } else {
+            wire.disconnect(CloseReason.UNAVAILABLE, String.valueOf(cause.getMessage()));
         }
     }
 
@@ -190,7 +214,7 @@ public final class AmqpTransport extends ChannelInboundHandlerAdapter implements
         try {
             connection = new AmqpConnection(this, admitted, proton.getRemoteContainerId(), freeId);
         } catch (BrokerException e) {
-            freeId.run();
+            wire.blocking(freeId);
             wire.disconnect(CloseReason.UNAVAILABLE, String.valueOf(e.getMessage()));
             return;
         }

@@ -39,7 +39,15 @@ final class LocalTransaction {
                 throw new BrokerException(
                         ErrorCode.DIRECT_IN_TRANSACTION, "A direct message cannot be sent in a transaction");
             }
-            unit.publish(connection.vpn().requirePublish(message));
+            // In a cluster this check could block the event loop. The commit makes it in any case.
+            boolean clustered = connection
+                    .transport()
+                    .wire()
+                    .context()
+                    .broker()
+                    .coordination()
+                    .isPresent();
+            unit.publish(clustered ? message : connection.vpn().requirePublish(message));
         } catch (BrokerException e) {
             refusal = new CommitOutcome.Rejected(e.code(), String.valueOf(e.getMessage()));
             throw e;

@@ -11,6 +11,7 @@ import io.reprise.broker.model.management.ActivationView;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.EventCode;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Coordination;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot;
 import io.reprise.broker.ra.environment.AdapterCommons;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
@@ -43,6 +44,7 @@ public final class EndpointActivation implements Activation {
     private final ActivationTally tally;
     private final StartupGrace grace = new StartupGrace();
     private boolean binding;
+    private volatile boolean clustered;
     private int attempts;
     private int pauses;
     private volatile @Nullable AdapterCommons commons;
@@ -279,12 +281,11 @@ public final class EndpointActivation implements Activation {
         boolean starting = false;
         try {
             Broker broker = environment.engine().broker();
-            starting = grace.shouldWait(broker, vpn());
+            starting = grace.shouldWait(broker, vpn()) || !bindIfOwned(broker);
             if (starting) {
                 health().troubled(name, endpoint.destination() + ": the VPN is starting");
                 return;
             }
-            bind(broker);
         } catch (RuntimeException e) {
             failed(e);
         } finally {
@@ -297,6 +298,24 @@ public final class EndpointActivation implements Activation {
             }
         }
         there().pendingSubscriptions().remove(this);
+    }
+
+    /** Returns false while a cluster is replacing the VPN's owner. */
+    private boolean bindIfOwned(Broker broker) {
+        try {
+            clustered = broker.coordination().isPresent();
+            if (clustered) {
+                broker.requireStarted(vpn()); // binding would hold a server thread until there is an owner
+            }
+            bind(broker);
+            grace.bound();
+            return true;
+        } catch (BrokerException e) {
+            if (grace.awaitsOwner(broker, e.code())) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     private void bind(Broker broker) {
@@ -410,6 +429,7 @@ public final class EndpointActivation implements Activation {
     private void flowEnded() {
         String why;
         FlowDelivery over;
+        boolean failover;
         synchronized (this) {
             over = delivery;
             delivery = null;
@@ -424,12 +444,23 @@ public final class EndpointActivation implements Activation {
             }
             why = endpoint.destination() + ": " + over.endReason();
             status.move(ActivationState.WAITING, why);
-            retryLater();
+            failover = clustered
+                    && over.end()
+                            .filter(end -> Coordination.isFailover(end.code()))
+                            .isPresent();
+            if (!failover) {
+                retryLater();
+            }
         }
         over.stop();
         endpoint.release();
-        LOG.log(Level.WARNING, name + " lost " + why);
-        unbound(why);
+        if (failover) {
+            LOG.log(Level.INFO, name + " binds again to " + why);
+            environment.works().after(StartupGrace.POLL_INTERVAL, this::bind);
+        } else {
+            LOG.log(Level.WARNING, name + " lost " + why);
+            unbound(why);
+        }
     }
 
     private AdapterHealth health() {

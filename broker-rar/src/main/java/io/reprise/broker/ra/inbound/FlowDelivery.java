@@ -3,10 +3,12 @@ package io.reprise.broker.ra.inbound;
 import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.consumer.Settler;
 import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.ra.environment.Works;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -44,6 +46,10 @@ final class FlowDelivery {
     /** Why the broker ended it; empty while it lives. */
     String endReason() {
         return flow.endReason();
+    }
+
+    Optional<FlowEnd> end() {
+        return flow.end();
     }
 
     /** No new presentation; running ones go on. What was merely buffered goes back uncounted. */

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.inbound;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Coordination;
 import java.time.Duration;
 
 /**
@@ -12,7 +13,20 @@ import java.time.Duration;
 final class StartupGrace {
     static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-    private long pollsLeft = Duration.ofSeconds(30).dividedBy(POLL_INTERVAL);
+    private static final long POLLS = Duration.ofSeconds(30).dividedBy(POLL_INTERVAL);
+
+    private long pollsLeft = POLLS;
+    private long failoverPollsLeft = POLLS;
+
+    /** The activation is bound, so the next change of owner gets the full time again. */
+    void bound() {
+        failoverPollsLeft = POLLS;
+    }
+
+    /** Whether to bind again after {@link #POLL_INTERVAL}, without counting an attempt, because a cluster is replacing the owner. */
+    boolean awaitsOwner(Broker broker, ErrorCode cause) {
+        return broker.coordination().isPresent() && Coordination.isFailover(cause) && failoverPollsLeft-- > 0;
+    }
 
     /** Whether to ask again after {@link #POLL_INTERVAL} instead of binding. Once false, it stays false. */
     boolean shouldWait(Broker broker, String vpn) {

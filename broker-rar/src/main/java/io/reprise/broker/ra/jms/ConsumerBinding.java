@@ -32,7 +32,10 @@ final class ConsumerBinding {
         this.vpn = vpn;
         this.broker = broker;
         this.caller = caller;
-        this.declaredQueues = new DeclaredQueues(vpn, broker.routing().endpoints(caller));
+        this.declaredQueues = new DeclaredQueues(
+                vpn,
+                broker.routing().endpoints(caller),
+                broker.coordination().isPresent() ? new RecentQueues(clock) : null);
         this.connection = connection;
         this.flows = new ConsumerFlows(broker, caller, vpn, clock);
     }
@@ -54,13 +57,14 @@ final class ConsumerBinding {
         String subscription = info.isDurable() || info.isShared()
                 ? SubscriptionEndpoint.nameOf(explicitClientId(), info.getSubscriptionName())
                 : "";
-        return flows.open(new ConsumerRequest(
+        ConsumerRequest request = new ConsumerRequest(
                 kind,
                 DestinationOptions.of(info.getDestination()),
                 subscription,
                 selector(info),
                 connection.getClientId(),
-                Destinations.isDeclared(info.getDestination())));
+                Destinations.isDeclared(info.getDestination()));
+        return flows.openRebinding(request);
     }
 
     TemporaryEndpoint createTemporary(TemporaryRequest request) {

@@ -49,6 +49,13 @@ public record ConsumerFlows(Broker broker, Caller caller, MessageVpn vpn, Instan
         }
     }
 
+    /** Like {@link #open}, but in a cluster the flow follows the VPN to its next owner. A live subscriber recovers by itself. */
+    Flow openRebinding(ConsumerRequest request) {
+        return broker.coordination().isEmpty() || request.destination().live().isPresent()
+                ? open(request)
+                : new RebindingFlow(() -> open(request), new OwnerRetry(broker, caller.vpnName()));
+    }
+
     private Flow flow(ConsumerRequest request) {
         DestinationOptions destination = request.destination();
         return switch (request.kind()) {

@@ -16,7 +16,9 @@ import jakarta.jms.JMSException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.qpid.jms.JmsDestination;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates queues that are declared in the application server at their first use, with the Jakarta Messaging defaults. A queue counts
@@ -27,9 +29,16 @@ public final class DeclaredQueues {
 
     private final MessageVpn vpn;
     private final EndpointAdministration endpoints;
+    private final @Nullable RecentQueues recent;
 
     /** @param vpn the client's view, whose access rules apply */
     public DeclaredQueues(MessageVpn vpn, EndpointAdministration endpoints) {
+        this(vpn, endpoints, null);
+    }
+
+    /** @param recent spares sends the lookup; null to look up every time */
+    DeclaredQueues(MessageVpn vpn, EndpointAdministration endpoints, @Nullable RecentQueues recent) {
+        this.recent = recent;
         this.vpn = vpn;
         this.endpoints = endpoints;
     }
@@ -75,7 +84,8 @@ public final class DeclaredQueues {
             return destination;
         }
         try {
-            String name = provide(queue.getAddress(), queue.isDeclared(), sending);
+            Supplier<String> lookup = () -> provide(queue.getAddress(), queue.isDeclared(), sending);
+            String name = sending && recent != null ? recent.resolve(queue, lookup) : lookup.get();
             return name.equals(queue.getAddress()) ? queue : new RepriseQueue(name);
         } catch (BrokerException e) {
             if (queue.isDeclared()) {

@@ -133,7 +133,7 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
     synchronized void registerWith(Broker broker) throws JMSException {
         ConnectionResources resources = provider.resources();
         String vpnName = provider.vpn().name();
-        clientIds = broker.shared(ClientIds.class, ClientIds::new);
+        clientIds = ClientIds.of(broker);
         resources.addIfLeaked(LibraryThreads.of(this)::shutdown);
         resources.add(broker.shared(VpnEndListeners.class, VpnEndListeners::new)
                 .add(vpnName, reportTo(new WeakReference<>(this))));
@@ -240,12 +240,17 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
         super.setClientID(clientId);
     }
 
-    private void reserve(@Nullable String clientId) throws InvalidClientIDException {
+    private void reserve(@Nullable String clientId) throws JMSException {
         if (clientId == null || clientId.isBlank()) {
             throw new InvalidClientIDException("A client id must not be null or blank");
         }
         if (clientIds != null) {
-            provider.resources().add(clientIds.take(provider.vpn().name(), clientId));
+            try {
+                provider.resources()
+                        .add(clientIds.take(provider.vpn().name(), clientId, reportTo(new WeakReference<>(this))));
+            } catch (BrokerException e) {
+                throw JmsErrors.of(e);
+            }
         }
     }
 

@@ -134,7 +134,7 @@ final class Inbound {
         WorkUnit unit = WorkUnit.publishing(message);
         if (qos == 2 && context.isPersistent()) {
             // One commit holds both, so a retransmission after a crash is recognised exactly if the message was stored.
-            unit.change(context.store().set(SessionStore.INBOUND + header.packetId(), PRESENT));
+            context.store().fenced(unit).change(context.store().set(SessionStore.INBOUND + header.packetId(), PRESENT));
         }
         return publisher.submit(unit);
     }
@@ -181,7 +181,9 @@ final class Inbound {
             return;
         }
         whenSettled(
-                publisher.submit(new WorkUnit().change(context.store().remove(SessionStore.INBOUND + id))),
+                publisher.submit(context.store()
+                        .fenced(new WorkUnit())
+                        .change(context.store().remove(SessionStore.INBOUND + id))),
                 packetBytes,
                 refusal -> {
                     if (refusal == null) {
@@ -200,6 +202,9 @@ final class Inbound {
                 outcome -> slot.complete(() -> {
                     if (outcome instanceof CommitOutcome.Unknown unknown) {
                         close.accept(MqttException.of(ErrorCode.OUTCOME_UNKNOWN, unknown.text()));
+                    } else if (outcome instanceof CommitOutcome.Rejected fenced
+                            && fenced.code() == ErrorCode.DELIVERY_LOST) {
+                        close.accept(Session.eviction(Reason.UNAVAILABLE));
                     } else {
                         then.accept(
                                 outcome instanceof CommitOutcome.Rejected rejected

@@ -44,6 +44,7 @@ record OfflineSession(SessionStore store, SessionQueues queues) {
             return;
         }
         store.header().ifPresent(header -> store.will().ifPresent(will -> publish(will, header.owner())));
+        store.requireLock();
         store.subscriptions().stream()
                 .map(Subscription::filter)
                 .filter(MqttFilter::isShared)
@@ -61,7 +62,8 @@ record OfflineSession(SessionStore store, SessionQueues queues) {
                     .connect(Caller.client(store.id().vpn(), owner))
                     .named(store.id().clientId());
             if (will.message().deliveryMode().isGuaranteed()) {
-                vpn.commit(WorkUnit.publishing(will.message()).change(removal)).orThrow();
+                vpn.commit(store.fenced(WorkUnit.publishing(will.message()).change(removal)))
+                        .orThrow();
             } else {
                 store.commit(removal);
                 vpn.live().publish(will.message());
@@ -80,6 +82,7 @@ record OfflineSession(SessionStore store, SessionQueues queues) {
     private static boolean isTransient(ErrorCode code) {
         return switch (code) {
             case OUTCOME_UNKNOWN,
+                    DELIVERY_LOST,
                     NOT_STORED,
                     BACK_PRESSURE,
                     DATABASE_UNAVAILABLE,

@@ -1,13 +1,19 @@
 package io.reprise.broker.ra.mqtt;
 
 import io.netty.handler.codec.mqtt.MqttMessage;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.wire.CloseReason;
 import io.reprise.broker.model.work.SerialWork;
+import java.util.Deque;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -18,22 +24,29 @@ import org.jspecify.annotations.Nullable;
  */
 final class Session implements Executor {
     private static final int TASKS_PER_TURN = 512;
+    private static final long LOCK_RETRY_MILLIS = 20;
+
+    /** Ten seconds, in which a cluster has dropped a node that does not answer. */
+    private static final int LOCK_ATTEMPTS = 500;
 
     private final Sessions sessions;
+    private final SessionLock lock;
     private final SessionStore store;
     private final OfflineSession offline;
     private final SerialWork work;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    private final Queue<Command> commands = new ConcurrentLinkedQueue<>();
+    private final Deque<Command> commands = new ConcurrentLinkedDeque<>();
     private @Nullable ConnectedSession connected;
     private boolean awaitsPermit;
+    private boolean awaitsLock;
 
     /** Work that keeps its order, and may have to wait for the outcomes of the publishes before it. */
     private record Command(Predicate<ConnectedSession> mustWait, boolean blocks, Runnable action) {}
 
     Session(Sessions sessions, SessionId id) {
         this.sessions = sessions;
-        store = new SessionStore(sessions.context().broker(), id);
+        lock = new SessionLock(sessions.context().broker(), id, () -> afterPublishes(this::yieldIfInterrupted));
+        store = new SessionStore(sessions.context().broker(), id, lock::fence);
         offline = new OfflineSession(store, sessions.queues());
         work = new SerialWork(sessions.context().blocking(), this::turn);
     }
@@ -50,15 +63,11 @@ final class Session implements Executor {
     }
 
     void connect(Client client) {
-        afterPublishes(() -> {
-            try {
-                attach(client);
-            } catch (RuntimeException e) {
-                MqttException refusal = MqttException.of(e);
-                client.socket().close(refusal);
-                ifCurrent(client, session -> session.close(refusal));
-            }
-        });
+        afterPublishes(() -> whenLocked(LOCK_ATTEMPTS, () -> lockFor(client), () -> attach(client), failure -> {
+            MqttException refusal = MqttException.of(failure);
+            client.socket().close(refusal);
+            ifCurrent(client, session -> session.close(refusal));
+        }));
     }
 
     void receive(Client client, MqttMessage packet, int packetBytes) {
@@ -81,6 +90,7 @@ final class Session implements Executor {
                 detachIfEnded();
                 reviewNow();
             } finally {
+                unlockIfOffline();
                 sessions.release(store.id());
             }
         });
@@ -97,19 +107,82 @@ final class Session implements Executor {
 
     /** Disconnects and deletes the session, and releases the caller's hold. The result says whether it existed. */
     CompletableFuture<Boolean> delete() {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    try {
-                        boolean existed = store.header().isPresent();
-                        disconnect(Reason.ADMINISTRATIVE_ACTION, "An administrator deleted the session");
-                        offline.end();
-                        reviewNow();
-                        return existed;
-                    } finally {
-                        sessions.release(store.id());
-                    }
-                },
-                this::afterPublishes);
+        CompletableFuture<Boolean> result = new CompletableFuture<>();
+        afterPublishes(() -> whenLocked(
+                LOCK_ATTEMPTS,
+                () -> lock.tryAcquire(Reason.ADMINISTRATIVE_ACTION),
+                () -> result.complete(deleteNow()),
+                result::completeExceptionally));
+        return result.whenComplete((existed, failure) -> sessions.release(store.id()));
+    }
+
+    private boolean deleteNow() {
+        try {
+            boolean existed = store.header().isPresent();
+            disconnect(Reason.ADMINISTRATIVE_ACTION);
+            offline.end();
+            return existed;
+        } finally {
+            reviewNow();
+        }
+    }
+
+    /** Runs an action under the session's lock. While another node has that, later commands wait, and no thread does. */
+    private void whenLocked(int attempts, BooleanSupplier acquire, Runnable action, Consumer<RuntimeException> failed) {
+        try {
+            yieldIfInterrupted();
+            if (acquire.getAsBoolean()) {
+                action.run();
+                return;
+            }
+            if (attempts == 1 || sessions.isClosing()) {
+                throw new BrokerException(ErrorCode.VPN_STARTING, "Another node has not released " + store.id());
+            }
+            commands.addFirst(new Command(any -> false, true, () -> whenLocked(attempts - 1, acquire, action, failed)));
+            awaitsLock = true;
+            var unused = sessions.context()
+                    .timer()
+                    .schedule(() -> execute(() -> awaitsLock = false), LOCK_RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (RuntimeException e) {
+            failed.accept(e);
+        }
+    }
+
+    /** A client that will be refused must not disconnect the current one. */
+    private boolean lockFor(Client client) {
+        Will will = client.request().will();
+        if (will != null) {
+            client.vpn().requirePublish(will.message());
+        }
+        if (lock.tryAcquire(null)) {
+            return true;
+        }
+        requireOwner(client);
+        return lock.tryAcquire(Reason.TAKEN_OVER);
+    }
+
+    /** The review follows when the socket has closed, unless another node has the session by then. */
+    private void yieldIfInterrupted() {
+        Reason reason = lock.interruption();
+        if (reason != null) {
+            try {
+                disconnect(reason);
+            } catch (RuntimeException e) {
+                fail(e);
+            } finally {
+                lock.release();
+            }
+        }
+    }
+
+    static MqttException eviction(Reason reason) {
+        return new MqttException(
+                reason,
+                switch (reason) {
+                    case TAKEN_OVER -> "Another connection has this client id";
+                    case ADMINISTRATIVE_ACTION -> "An administrator deleted the session";
+                    default -> "This node has lost contact with the VPN's owner; connect again";
+                });
     }
 
     private void afterPublishes(Runnable action) {
@@ -148,6 +221,7 @@ final class Session implements Executor {
         Command command = commands.peek();
         boolean runs = command != null
                 && !awaitsPermit
+                && !awaitsLock
                 && (connected == null || !command.mustWait().test(connected));
         if (runs) {
             start(commands.remove());
@@ -185,13 +259,9 @@ final class Session implements Executor {
 
     private void attach(Client client) {
         detachIfEnded();
-        Will will = client.request().will();
-        if (will != null) {
-            client.vpn().requirePublish(will.message());
-        }
         if (connected != null) {
             requireOwner(client);
-            disconnect(Reason.TAKEN_OVER, "Another connection has this client id");
+            disconnect(Reason.TAKEN_OVER);
         }
         offline.review(nowMillis());
         requireOwner(client);
@@ -215,9 +285,9 @@ final class Session implements Executor {
         MqttException.require(owns, Reason.NOT_AUTHORIZED, "The session of this client id belongs to another user");
     }
 
-    private void disconnect(Reason reason, String text) {
+    private void disconnect(Reason reason) {
         if (connected != null) {
-            connected.close(new MqttException(reason, text));
+            connected.close(eviction(reason));
             detachIfEnded();
         }
     }
@@ -233,10 +303,20 @@ final class Session implements Executor {
     private void reviewNow() {
         try {
             if (connected == null && !sessions.isClosing()) {
-                sessions.schedule(store.id(), offline.review(nowMillis()));
+                // If another node has the session, that node reviews it afterwards.
+                sessions.schedule(
+                        store.id(), lock.tryAcquire(null) ? offline.review(nowMillis()) : OptionalLong.empty());
             }
         } catch (RuntimeException e) {
             fail(e);
+        } finally {
+            unlockIfOffline();
+        }
+    }
+
+    private void unlockIfOffline() {
+        if (connected == null) {
+            lock.release();
         }
     }
 

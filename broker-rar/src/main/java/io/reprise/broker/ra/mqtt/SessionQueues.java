@@ -12,14 +12,18 @@ import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.ClusterLock;
+import io.reprise.broker.model.vpn.Coordination;
 import io.reprise.broker.ra.wire.WireClient;
 import io.reprise.broker.ra.wire.WireContext;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +32,7 @@ import java.util.stream.Stream;
  */
 final class SessionQueues {
     private static final int HASH_BYTES = 16;
+    private static final Duration LOCK_RETRY = Duration.ofMillis(5);
 
     /** Keeps a slow member of a group from taking the whole backlog. */
     private static final long MEMBER_WINDOW = 100;
@@ -80,7 +85,7 @@ final class SessionQueues {
 
     void join(Client client, SessionStore store, Subscription shared) {
         String name = nameOf(shared.filter());
-        synchronized (lock(name)) {
+        withGroupLock(store.id().vpn(), name, () -> {
             store.commit(store.set(shared));
             if (find(store.id().vpn(), name).isEmpty()) {
                 create(
@@ -92,18 +97,18 @@ final class SessionQueues {
                                 .with(EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, MEMBER_WINDOW),
                         shared.filter().filters());
             }
-        }
+        });
     }
 
     void leave(SessionStore store, MqttFilter shared) {
         String name = nameOf(shared);
         String key = SessionStore.SUBSCRIPTION + shared.text();
-        synchronized (lock(name)) {
+        withGroupLock(store.id().vpn(), name, () -> {
             if (!store.records().existsElsewhere(store.id().clientId(), key)) {
                 delete(store.id().vpn(), name);
             }
             store.commit(store.remove(key));
-        }
+        });
     }
 
     void delete(String vpn, String name) {
@@ -133,7 +138,25 @@ final class SessionQueues {
                 .with(EndpointAttributes.REJECT_MSG_TO_SENDER, RejectToSender.NEVER);
     }
 
-    private Object lock(String name) {
-        return groupLocks.get(Math.floorMod(name.hashCode(), groupLocks.size()));
+    private void withGroupLock(String vpn, String name, Runnable action) {
+        synchronized (groupLocks.get(Math.floorMod(name.hashCode(), groupLocks.size()))) {
+            Optional<ClusterLock> lock = context.broker().coordination().map(cluster -> awaitLock(cluster, vpn, name));
+            try {
+                action.run();
+            } finally {
+                lock.ifPresent(ClusterLock::close);
+            }
+        }
+    }
+
+    /** Another node holds the lock for at most two commits, or until its link ends. */
+    private static ClusterLock awaitLock(Coordination cluster, String vpn, String name) {
+        while (true) {
+            Optional<ClusterLock> lock = cluster.tryLock(vpn, name, "", ClusterLock.Holder.NONE);
+            if (lock.isPresent()) {
+                return lock.get();
+            }
+            LockSupport.parkNanos(LOCK_RETRY.toNanos());
+        }
     }
 }

@@ -8,9 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** The durable records of one session. Commits block. */
-record SessionStore(Broker broker, SessionId id) {
+/** The durable records of one session. Commits block. Every unit that changes them must pass through the fence. */
+record SessionStore(Broker broker, SessionId id, Function<WorkUnit, WorkUnit> fence) {
     static final String HEADER = "session";
     static final String WILL = "will";
 
@@ -73,7 +74,16 @@ record SessionStore(Broker broker, SessionId id) {
 
     void commit(WorkUnit unit) {
         if (!unit.isEmpty()) {
-            broker.vpn(id.vpn()).commit(unit).orThrow();
+            broker.vpn(id.vpn()).commit(fenced(unit)).orThrow();
         }
+    }
+
+    WorkUnit fenced(WorkUnit unit) {
+        return fence.apply(unit);
+    }
+
+    /** Throws if the fence has closed. It precedes the deletion of queues, which is no part of a unit. */
+    void requireLock() {
+        commit(fenced(new WorkUnit()));
     }
 }

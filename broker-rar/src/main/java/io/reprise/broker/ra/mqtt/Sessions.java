@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.session.SessionRecords;
+import io.reprise.broker.model.vpn.Coordination;
 import io.reprise.broker.ra.wire.WireContext;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +33,8 @@ final class Sessions {
     private final Map<SessionId, Held> inUse = new ConcurrentHashMap<>();
     private final Map<SessionId, Future<?>> timers = new ConcurrentHashMap<>();
 
-    /** By VPN. A VPN has a new instance after each recovery, and its sessions are then reviewed again. */
-    private final Map<String, SessionRecords> reviewed = new ConcurrentHashMap<>();
+    /** The {@link #term} in which each VPN's sessions were last reviewed. */
+    private final Map<String, Object> reviewed = new ConcurrentHashMap<>();
 
     private final CountDownLatch drained = new CountDownLatch(1);
     private volatile boolean closing;
@@ -100,24 +101,28 @@ final class Sessions {
         LOG.log(System.Logger.Level.DEBUG, () -> id + " could not be updated: " + cause.text());
         schedule(
                 id,
-                closing || records(id.vpn()).isEmpty()
+                closing || term(id.vpn()).isEmpty()
                         ? OptionalLong.empty()
                         : OptionalLong.of(context.clock().millis() + 1000));
     }
 
-    /** Reviews all sessions of the VPNs that have been recovered since the last call. Does not block. */
+    /** Reviews all sessions of the VPNs that have been recovered, or have lost a node, since the last call. */
     void reviewRecovered() {
         List<String> vpns = context.broker().vpnNames();
         reviewed.keySet().retainAll(vpns);
         for (String vpn : vpns) {
-            records(vpn)
-                    .filter(records -> !records.equals(reviewed.put(vpn, records)))
-                    .ifPresent(records -> {
-                        Queue<String> ids = new ConcurrentLinkedQueue<>(records.ids());
-                        for (int i = 0; i < REVIEWS_AT_ONCE; i++) {
-                            reviewNext(vpn, ids);
-                        }
-                    });
+            term(vpn).filter(term -> !term.equals(reviewed.put(vpn, term))).ifPresent(term -> reviewAll(vpn));
+        }
+    }
+
+    private void reviewAll(String vpn) {
+        try {
+            Queue<String> ids = new ConcurrentLinkedQueue<>(records(vpn).ids());
+            for (int i = 0; i < REVIEWS_AT_ONCE; i++) {
+                reviewNext(vpn, ids);
+            }
+        } catch (BrokerException notServed) {
+            reviewed.remove(vpn);
         }
     }
 
@@ -129,9 +134,19 @@ final class Sessions {
         }
     }
 
-    private Optional<SessionRecords> records(String vpn) {
+    private SessionRecords records(String vpn) {
+        return context.broker().administration(vpn).sessionRecords();
+    }
+
+    /** Changes when sessions may have lost their connections or timers. A single server has new records after each recovery. */
+    private Optional<Object> term(String vpn) {
         try {
-            return Optional.of(context.broker().administration(vpn).sessionRecords());
+            Optional<Coordination> cluster = context.broker().coordination();
+            if (cluster.isEmpty()) {
+                return Optional.of(records(vpn));
+            }
+            context.broker().requireStarted(vpn);
+            return Optional.of(cluster.get().term(vpn));
         } catch (BrokerException notServed) {
             reviewed.remove(vpn);
             return Optional.empty();

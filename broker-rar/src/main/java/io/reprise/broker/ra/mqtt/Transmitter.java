@@ -246,7 +246,7 @@ final class Transmitter {
             return;
         }
         List<Runnable> waiting = afterCommit;
-        PendingOutcome pending = client.vpn().submit(unit);
+        PendingOutcome pending = client.vpn().submit(context.store().fenced(unit));
         unit = new WorkUnit();
         afterCommit = new ArrayList<>(0);
         pending.whenSettled(context.executor(), outcome -> {

@@ -2,19 +2,45 @@ package io.reprise.broker.engine.cluster.delivery;
 
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
+
 /** The frames that a consumer's node sends to the owner. Each starts with the id of its target. The ordinal is part of the protocol. */
 enum Command {
-BIND, IS_ACTIVE, START_REPLAY, UNBIND, OPEN_SESSION, ATTACH, END_CONNECTION,
-/** Allows a session's deliveries up to a sequence number. */
-CREDIT,
-/** Withdraws the credit, and returns the deliveries that the consumer has not taken. */
-REVOKE,
-CLOSE_SESSION, PRESENT, RECORD_FAILURE, RELEASE, FAIL, REJECT, ENLIST, WITHHOLD, EXEMPT,
-OPEN_BROWSER, BROWSE, CLOSE_BROWSER, CREATE_TEMPORARY, CLOSE_TEMPORARY;
+    BIND,
+    IS_ACTIVE,
+    START_REPLAY,
+    UNBIND,
+    OPEN_SESSION,
+    ATTACH,
+    END_CONNECTION,
+    /** Allows a session's deliveries up to a sequence number. */
+    CREDIT,
+    /** Withdraws the credit, and returns the deliveries that the consumer has not taken. */
+    REVOKE,
+    CLOSE_SESSION,
+    PRESENT,
+    RECORD_FAILURE,
+    RELEASE,
+    FAIL,
+    REJECT,
+    ENLIST,
+    WITHHOLD,
+    EXEMPT,
+    OPEN_BROWSER,
+    BROWSE,
+    CLOSE_BROWSER,
+    CREATE_TEMPORARY,
+    CLOSE_TEMPORARY,
+    LOCK,
+    UNLOCK,
+    TERM;
 
-private static final Command[] ALL = values();
+    private static final Command[] ALL = values();
 
-WireWriter to(long target) { return new WireWriter(32).writeByte(ordinal()).writeVarLong(target); }
+    WireWriter to(long target) {
+        return new WireWriter(32).writeByte(ordinal()).writeVarLong(target);
+    }
 
-static Command read(WireReader in) { return Codecs.constant(ALL, in); }
+    static Command read(WireReader in) {
+        return Codecs.constant(ALL, in);
+    }
 }

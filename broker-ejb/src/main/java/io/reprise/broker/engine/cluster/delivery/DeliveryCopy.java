@@ -1,56 +1,94 @@
 package io.reprise.broker.engine.cluster.delivery;
 
-import io.reprise.broker.model.publish.CommitOutcome;
-import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.LinkedDelivery;
-import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.PendingOutcome;
+
 /** A delivery at the consumer's node. Its handle is the owner's token; its own token is unique in this JVM. Immutable. */
 final class DeliveryCopy extends MessageCopy implements LinkedDelivery {
-private final LinkedConsumer consumer;
-private final long token;
-private final long handle;
-private final int replay;
-private final boolean doubted;
+    private final LinkedConsumer consumer;
+    private final long token;
+    private final long handle;
+    private final int replay;
+    private final boolean doubted;
 
-DeliveryCopy(LinkedConsumer consumer, long token, WireReader in) {
-super(in);
-this.consumer = consumer; this.token = token;
-handle = in.readVarLong(); replay = in.readVarInt(); doubted = Codecs.FLAG.read(in);
-}
+    DeliveryCopy(LinkedConsumer consumer, long token, WireReader in) {
+        super(in);
+        this.consumer = consumer;
+        this.token = token;
+        handle = in.readVarLong();
+        replay = in.readVarInt();
+        doubted = Codecs.FLAG.read(in);
+    }
 
-private DeliveryCopy(DeliveryCopy original) {
-super(original);
-consumer = original.consumer; token = original.token; handle = original.handle; replay = original.replay; doubted = original.doubted;
-}
+    private DeliveryCopy(DeliveryCopy original) {
+        super(original);
+        consumer = original.consumer;
+        token = original.token;
+        handle = original.handle;
+        replay = original.replay;
+        doubted = original.doubted;
+    }
 
-static WireWriter writeDelivery(WireWriter out, Delivery delivery) {
-write(out, delivery).writeVarLong(delivery.token()).writeVarInt(delivery.replay());
-return Codecs.FLAG.write(out, delivery.doubted());
-}
+    static WireWriter writeDelivery(WireWriter out, Delivery delivery) {
+        write(out, delivery).writeVarLong(delivery.token()).writeVarInt(delivery.replay());
+        return Codecs.FLAG.write(out, delivery.doubted());
+    }
 
-@Override public long token() { return token; }
+    @Override
+    public long token() {
+        return token;
+    }
 
-@Override public long handle() { return handle; }
+    @Override
+    public long handle() {
+        return handle;
+    }
 
-@Override public int replay() { return replay; }
+    @Override
+    public int replay() {
+        return replay;
+    }
 
-@Override public boolean doubted() { return doubted; }
+    @Override
+    public boolean doubted() {
+        return doubted;
+    }
 
-@Override public Link link() { return consumer.owner.link(); }
+    @Override
+    public Link link() {
+        return consumer.owner.link();
+    }
 
-@Override public DeliveryCopy withoutContent() { return new DeliveryCopy(this); }
+    @Override
+    public DeliveryCopy withoutContent() {
+        return new DeliveryCopy(this);
+    }
 
-@Override public void recordFailure(DeliveryFailure failure) { consumer.owner.send(Codecs.FAILURE.write(Command.RECORD_FAILURE.to(handle), failure)); }
+    @Override
+    public void recordFailure(DeliveryFailure failure) {
+        consumer.owner.send(Codecs.FAILURE.write(Command.RECORD_FAILURE.to(handle), failure));
+    }
 
-@Override public PendingOutcome fail() { return consumer.returnToOwner(token, Command.FAIL); }
+    @Override
+    public PendingOutcome fail() {
+        return consumer.returnToOwner(token, Command.FAIL);
+    }
 
-@Override public PendingOutcome reject() { return consumer.returnToOwner(token, Command.REJECT); }
+    @Override
+    public PendingOutcome reject() {
+        return consumer.returnToOwner(token, Command.REJECT);
+    }
 
-@Override public void acknowledged(CommitOutcome outcome) {
-if (outcome instanceof CommitOutcome.Stored) { consumer.acknowledged(token); }
-}
+    @Override
+    public void acknowledged(CommitOutcome outcome) {
+        if (outcome instanceof CommitOutcome.Stored) {
+            consumer.acknowledged(token);
+        }
+    }
 }

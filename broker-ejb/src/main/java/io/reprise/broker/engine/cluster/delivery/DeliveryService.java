@@ -1,15 +1,25 @@
 package io.reprise.broker.engine.cluster.delivery;
 
-import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.LinkHandler;
 import io.reprise.broker.engine.cluster.LinkService;
 import io.reprise.broker.engine.cluster.ServiceId;
+import io.reprise.broker.model.vpn.Broker;
+
 /** Carries flows, browsers and temporary endpoints over links. */
 public final class DeliveryService implements LinkService {
-@Override public ServiceId id() { return ServiceId.DELIVERY; }
+    @Override
+    public ServiceId id() {
+        return ServiceId.DELIVERY;
+    }
 
-@Override public LinkHandler atOwner(Link link, Broker local) { return new HostedNode(link, local); }
+    @Override
+    public LinkHandler atOwner(Link link, Broker local) {
+        return new HostedNode(link, local);
+    }
 
-@Override public LinkHandler atCaller(Link link) { return new LinkedOwner(link); }
+    @Override
+    public LinkHandler atCaller(Link link) {
+        return new LinkedOwner(link);
+    }
 }

@@ -1,10 +1,11 @@
 package io.reprise.broker.engine.cluster.delivery;
 
+import io.reprise.broker.engine.cluster.Link;
+import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
-import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.engine.cluster.ServiceId;
+
 /**
  * A flow that the owner has bound for another node.
  *
@@ -12,7 +13,13 @@ import io.reprise.broker.engine.cluster.ServiceId;
  * @param reads where its sessions take messages, which may wait for the database
  */
 record HostedFlow(Link link, long id, Flow flow, MessageVpn vpn, TaskQueue reads) {
-void reportIfEnded() { flow.end().ifPresent(this::reportEnd); }
+    void reportIfEnded() {
+        flow.end().ifPresent(this::reportEnd);
+    }
 
-void reportEnd(FlowEnd end) { link.send(ServiceId.DELIVERY, Codecs.FLOW_END.write(Notice.FLOW_ENDED.to(id), end).toByteArray()); }
+    void reportEnd(FlowEnd end) {
+        link.send(
+                ServiceId.DELIVERY,
+                Codecs.FLOW_END.write(Notice.FLOW_ENDED.to(id), end).toByteArray());
+    }
 }

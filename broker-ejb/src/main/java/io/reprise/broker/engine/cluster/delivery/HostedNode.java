@@ -1,132 +1,210 @@
 package io.reprise.broker.engine.cluster.delivery;
 
-import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.delivery.Browse;
-import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.engine.cluster.CallerCodec;
-import io.reprise.broker.model.publish.CommitOutcome;
-import java.util.concurrent.ConcurrentHashMap;
-import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.LinkHandler;
 import io.reprise.broker.engine.cluster.LinkedDelivery;
-import io.reprise.broker.model.message.MalformedWireException;
-import java.util.Map;
-import io.reprise.broker.model.vpn.MessageVpn;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.engine.cluster.Reply;
+import io.reprise.broker.engine.deliver.Fence;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Browse;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
 /** The delivery service at the owner's end of one link: runs the other node's commands, and releases what it held when the link ends. */
 final class HostedNode implements LinkHandler, LinkedDelivery.Table {
-private final Link link;
-private final Broker broker;
-private final HostedResources<HostedFlow> flows = new HostedResources<>(hosted -> hosted.flow().close());
-private final HostedResources<HostedConsumer> consumers = new HostedResources<>(HostedConsumer::close);
-private final HostedResources<TemporaryEndpoint> temporaries = new HostedResources<>(TemporaryEndpoint::close);
-private final HostedResources<Browse> browsers = new HostedResources<>(browser -> {});
-private final Map<Long, HostedConnection> connections = new ConcurrentHashMap<>();
-private final Map<Long, HostedConsumer> byHandle = new ConcurrentHashMap<>();
+    private final Link link;
+    private final Broker broker;
+    private final HostedLocks locks;
+    private final HostedResources<HostedFlow> flows =
+            new HostedResources<>(hosted -> hosted.flow().close());
+    private final HostedResources<HostedConsumer> consumers = new HostedResources<>(HostedConsumer::close);
+    private final HostedResources<TemporaryEndpoint> temporaries = new HostedResources<>(TemporaryEndpoint::close);
+    private final HostedResources<Browse> browsers = new HostedResources<>(browser -> {});
+    private final Map<Long, HostedConnection> connections = new ConcurrentHashMap<>();
+    private final Map<Long, HostedConsumer> byHandle = new ConcurrentHashMap<>();
 
-HostedNode(Link link, Broker broker) { this.link = link; this.broker = broker; }
+    HostedNode(Link link, Broker broker) {
+        this.link = link;
+        this.broker = broker;
+        locks = new HostedLocks(link, broker);
+    }
 
-@Override public void received(WireReader frame) {
-Command command = Command.read(frame);
-run(command, frame.readVarLong(), frame);
-}
+    @Override
+    public void received(WireReader frame) {
+        Command command = Command.read(frame);
+        run(command, frame.readVarLong(), frame);
+    }
 
-private void run(Command command, long id, WireReader frame) {
-switch (command) {
-case CREDIT -> consumers.find(id).ifPresent(consumer -> consumer.credit(frame));
-case REVOKE -> consumers.find(id).ifPresent(consumer -> consumer.revoke(frame.readVarLong()));
-case PRESENT, RELEASE, ENLIST, WITHHOLD, EXEMPT -> holder(id).ifPresent(consumer -> consumer.handle(command, id));
-case RECORD_FAILURE -> holder(id).map(consumer -> consumer.find(id)).ifPresent(delivery -> delivery.recordFailure(Codecs.FAILURE.read(frame)));
-case OPEN_SESSION -> openSession(flows.require(id), frame.readVarLong());
-case ATTACH -> flows.find(id).ifPresent(flow -> attach(flow, frame.readVarLong(), frame.readVarLong()));
-case END_CONNECTION -> Optional.ofNullable(connections.remove(id)).ifPresent(connection -> connection.end(Codecs.CONNECTION_END.read(frame)));
-case CLOSE_SESSION -> consumers.release(id);
-case UNBIND -> flows.release(id);
-case CLOSE_BROWSER -> browsers.release(id);
-default -> throw new MalformedWireException(command + " must be a request");
-}
-}
+    private void run(Command command, long id, WireReader frame) {
+        switch (command) {
+            case CREDIT -> consumers.find(id).ifPresent(consumer -> consumer.credit(frame));
+            case REVOKE -> consumers.find(id).ifPresent(consumer -> consumer.revoke(frame.readVarLong()));
+            case PRESENT, RELEASE, ENLIST, WITHHOLD, EXEMPT ->
+                holder(id).ifPresent(consumer -> consumer.handle(command, id));
+            case RECORD_FAILURE ->
+                holder(id)
+                        .map(consumer -> consumer.find(id))
+                        .ifPresent(delivery -> delivery.recordFailure(Codecs.FAILURE.read(frame)));
+            case OPEN_SESSION -> openSession(flows.require(id), frame.readVarLong());
+            case ATTACH -> flows.find(id).ifPresent(flow -> attach(flow, frame.readVarLong(), frame.readVarLong()));
+            case END_CONNECTION ->
+                Optional.ofNullable(connections.remove(id))
+                        .ifPresent(connection -> connection.end(Codecs.CONNECTION_END.read(frame)));
+            case CLOSE_SESSION -> consumers.release(id);
+            case UNBIND -> flows.release(id);
+            case UNLOCK -> locks.unlock(id);
+            case CLOSE_BROWSER -> browsers.release(id);
+            default -> throw new MalformedWireException(command + " must be a request");
+        }
+    }
 
-@Override public void requested(WireReader frame, Reply reply) {
-Command command = Command.read(frame);
-long id = frame.readVarLong();
-switch (command) {
-case FAIL, REJECT -> fail(id, command == Command.REJECT).whenSettled(link.workers(), outcome -> reply.answer(Codecs.OUTCOME.encode(outcome)));
-case IS_ACTIVE -> reply.answer(Codecs.FLAG.encode(flows.find(id).filter(hosted -> hosted.flow().isActive()).isPresent()));
-case OPEN_SESSION, UNBIND -> { run(command, id, frame); reply.answer(Codecs.EMPTY); }
-default -> reply.answerFromWorker(() -> runBlocking(command, id, frame));
-}
-}
+    @Override
+    public void requested(WireReader frame, Reply reply) {
+        Command command = Command.read(frame);
+        long id = frame.readVarLong();
+        switch (command) {
+            case FAIL, REJECT ->
+                fail(id, command == Command.REJECT)
+                        .whenSettled(link.workers(), outcome -> reply.answer(Codecs.OUTCOME.encode(outcome)));
+            case IS_ACTIVE ->
+                reply.answer(Codecs.FLAG.encode(flows.find(id)
+                        .filter(hosted -> hosted.flow().isActive())
+                        .isPresent()));
+            case LOCK -> reply.answer(Codecs.FLAG.encode(locks.tryLock(id, frame.readString(), frame.readString())));
+            case TERM ->
+                reply.answer(new WireWriter(Long.BYTES).writeLong(locks.term()).toByteArray());
+            case OPEN_SESSION, UNBIND, UNLOCK -> {
+                run(command, id, frame);
+                reply.answer(Codecs.EMPTY);
+            }
+            default -> reply.answerFromWorker(() -> runBlocking(command, id, frame));
+        }
+    }
 
-private byte[] runBlocking(Command command, long id, WireReader frame) {
-WireWriter answer = new WireWriter(32);
-switch (command) {
-case PRESENT -> Codecs.FLAG.write(answer, byHandle.get(id) instanceof HostedSession session && session.present(id));
-case BIND -> bind(id, CallerCodec.read(frame, link), Codecs.BIND.read(frame));
-case START_REPLAY -> Codecs.RANGE.writeNullable(answer, flows.require(id).flow().startReplay(frame.readString(), Codecs.REPLAY.read(frame)).orElse(null));
-case OPEN_BROWSER -> browsers.add(id, broker.redelivery().browse(CallerCodec.read(frame, link), Codecs.KIND.read(frame), frame.readString(), frame.readString()));
-case BROWSE -> Optional.ofNullable(browsers.require(id).next()).ifPresent(next -> MessageCopy.write(answer, next));
-case CREATE_TEMPORARY -> {
-TemporaryEndpoint endpoint = broker.routing().createTemporary(CallerCodec.read(frame, link), Codecs.TEMPORARY.read(frame));
-temporaries.add(id, endpoint);
-answer.writeString(endpoint.name());
-}
-case CLOSE_TEMPORARY -> temporaries.release(id);
-default -> throw new MalformedWireException(command + " must be a one-way frame");
-}
-return answer.toByteArray();
-}
+    private byte[] runBlocking(Command command, long id, WireReader frame) {
+        WireWriter answer = new WireWriter(32);
+        switch (command) {
+            case PRESENT ->
+                Codecs.FLAG.write(answer, byHandle.get(id) instanceof HostedSession session && session.present(id));
+            case BIND -> bind(id, CallerCodec.read(frame, link), Codecs.BIND.read(frame));
+            case START_REPLAY ->
+                Codecs.RANGE.writeNullable(
+                        answer,
+                        flows.require(id)
+                                .flow()
+                                .startReplay(frame.readString(), Codecs.REPLAY.read(frame))
+                                .orElse(null));
+            case OPEN_BROWSER ->
+                browsers.add(
+                        id,
+                        broker.redelivery()
+                                .browse(
+                                        CallerCodec.read(frame, link),
+                                        Codecs.KIND.read(frame),
+                                        frame.readString(),
+                                        frame.readString()));
+            case BROWSE ->
+                Optional.ofNullable(browsers.require(id).next()).ifPresent(next -> MessageCopy.write(answer, next));
+            case CREATE_TEMPORARY -> {
+                TemporaryEndpoint endpoint =
+                        broker.routing().createTemporary(CallerCodec.read(frame, link), Codecs.TEMPORARY.read(frame));
+                temporaries.add(id, endpoint);
+                answer.writeString(endpoint.name());
+            }
+            case CLOSE_TEMPORARY -> temporaries.release(id);
+            default -> throw new MalformedWireException(command + " must be a one-way frame");
+        }
+        return answer.toByteArray();
+    }
 
-private void bind(long id, Caller caller, BindRequest request) {
-MessageVpn vpn = broker.vpn(link.vpnName());
-flows.add(id, new HostedFlow(link, id, broker.redelivery().bind(caller, request), vpn, new TaskQueue(link)));
-}
+    private void bind(long id, Caller caller, BindRequest request) {
+        MessageVpn vpn = broker.vpn(link.vpnName());
+        flows.add(id, new HostedFlow(link, id, broker.redelivery().bind(caller, request), vpn, new TaskQueue(link)));
+    }
 
-private void openSession(HostedFlow flow, long id) {
-flow.reportIfEnded();
-consumers.add(id, new HostedSession(flow, id, byHandle));
-}
+    private void openSession(HostedFlow flow, long id) {
+        flow.reportIfEnded();
+        consumers.add(id, new HostedSession(flow, id, byHandle));
+    }
 
-private void attach(HostedFlow flow, long id, long connectionId) {
-try {
-consumers.add(id, new HostedReceiver(flow, id, byHandle, connections.computeIfAbsent(connectionId, first -> HostedConnection.open(flow))));
-} catch (BrokerException e) {
-flow.reportEnd(flow.flow().end().orElse(new FlowEnd(e.code(), String.valueOf(e.getMessage()))));
-}
-}
+    private void attach(HostedFlow flow, long id, long connectionId) {
+        try {
+            consumers.add(
+                    id,
+                    new HostedReceiver(
+                            flow,
+                            id,
+                            byHandle,
+                            connections.computeIfAbsent(connectionId, first -> HostedConnection.open(flow))));
+        } catch (BrokerException e) {
+            flow.reportEnd(flow.flow().end().orElse(new FlowEnd(e.code(), String.valueOf(e.getMessage()))));
+        }
+    }
 
-private PendingOutcome fail(long handle, boolean reject) {
-HostedConsumer consumer = byHandle.get(handle);
-Delivery delivery = consumer == null ? null : consumer.remove(handle);
-if (consumer == null || delivery == null) { return PendingOutcome.done(); }
-return reject ? consumer.flow.vpn().reject(delivery) : consumer.flow.vpn().fail(delivery);
-}
+    private PendingOutcome fail(long handle, boolean reject) {
+        HostedConsumer consumer = byHandle.get(handle);
+        Delivery delivery = consumer == null ? null : consumer.remove(handle);
+        if (consumer == null || delivery == null) {
+            return PendingOutcome.done();
+        }
+        return reject
+                ? consumer.flow.vpn().reject(delivery)
+                : consumer.flow.vpn().fail(delivery);
+    }
 
-private Optional<HostedConsumer> holder(long handle) { return Optional.ofNullable(byHandle.get(handle)); }
+    private Optional<HostedConsumer> holder(long handle) {
+        return Optional.ofNullable(byHandle.get(handle));
+    }
 
-@Override public @Nullable Delivery find(long handle) { return holder(handle).map(consumer -> consumer.acknowledging(handle)).orElse(null); }
+    @Override
+    public @Nullable Delivery find(long handle) {
+        if (handle == Delivery.NO_TOKEN) {
+            return new Fence(handle);
+        }
+        return holder(handle).map(consumer -> consumer.acknowledging(handle)).orElse(null);
+    }
 
-@Override public void acknowledged(long handle, CommitOutcome outcome) {
-if (outcome instanceof CommitOutcome.Stored) { holder(handle).ifPresent(consumer -> consumer.remove(handle)); }
-}
+    @Override
+    public void acknowledged(long handle, CommitOutcome outcome) {
+        if (outcome instanceof CommitOutcome.Stored) {
+            holder(handle).ifPresent(consumer -> consumer.remove(handle));
+        }
+    }
 
-/** Deliveries return before their flows close, so that a standby consumer gets them in order. */
-@Override public void ended(String reason) {
-consumers.forEach(consumer -> {
-consumer.stopSending();
-if (consumer instanceof HostedSession session) { session.suspectUnsettled(); }
-});
-connections.values().forEach(connection -> connection.end(ConnectionEnd.ABORTED));
-consumers.close(); flows.close(); browsers.close(); temporaries.close();
-}
+    /** Deliveries return before their flows close, so that a standby consumer gets them in order. */
+    @Override
+    public void ended(String reason) {
+        consumers.forEach(consumer -> {
+            consumer.stopSending();
+            if (consumer instanceof HostedSession session) {
+                session.suspectUnsettled();
+            }
+        });
+        connections.values().forEach(connection -> connection.end(ConnectionEnd.ABORTED));
+        consumers.close();
+        flows.close();
+        browsers.close();
+        temporaries.close();
+    }
+
+    /** A lock's next holder must see every unit that this link's holder submitted. */
+    @Override
+    public void settled() {
+        locks.close();
+    }
 }

@@ -1,100 +1,128 @@
 package io.reprise.broker.engine.cluster.delivery;
 
-import java.util.ArrayDeque;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.publish.PendingOutcome;
+import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import io.reprise.broker.model.publish.PendingOutcome;
-import io.reprise.broker.model.message.WireReader;
+
 /**
  * The consumer's half of the credit protocol; {@link HostedConsumer} is the other. Credit is absolute: it names the deliveries taken so
  * far and how many may follow. A revocation starts a new generation. The owner then takes back what the consumer had not taken, and
  * notices of older generations are dropped here. Guarded by its monitor.
  */
 abstract class LinkedConsumer implements LinkedOwner.Target {
-final LinkedOwner owner;
-final LinkedFlow flow;
-final long id;
-private final Deque<Arrival> inbox = new ArrayDeque<>(2);
-private final Map<Long, DeliveryCopy> unsettled = new HashMap<>();
-private long generation;
-private long taken;
-private boolean closed;
+    final LinkedOwner owner;
+    final LinkedFlow flow;
+    final long id;
+    private final Deque<Arrival> inbox = new ArrayDeque<>(2);
+    private final Map<Long, DeliveryCopy> unsettled = new HashMap<>();
+    private long generation;
+    private long taken;
+    private boolean closed;
 
-/** The frame is decoded by the consumer's thread. */
-record Arrival(Notice notice, WireReader frame) {
-BrokerException failure() { return new BrokerException(Codecs.ERROR.read(frame), frame.readString()); }
-}
+    /** The frame is decoded by the consumer's thread. */
+    record Arrival(Notice notice, WireReader frame) {
+        BrokerException failure() {
+            return new BrokerException(Codecs.ERROR.read(frame), frame.readString());
+        }
+    }
 
-LinkedConsumer(LinkedFlow flow) { this.flow = flow; owner = flow.owner; id = owner.nextId(); }
+    LinkedConsumer(LinkedFlow flow) {
+        this.flow = flow;
+        owner = flow.owner;
+        id = owner.nextId();
+    }
 
-/** A notice is in the inbox. Called without the monitor. */
-abstract void arrived();
+    /** A notice is in the inbox. Called without the monitor. */
+    abstract void arrived();
 
-/** The flow or this consumer has closed. Called without the monitor, possibly more than once. */
-abstract void stopped();
+    /** The flow or this consumer has closed. Called without the monitor, possibly more than once. */
+    abstract void stopped();
 
-@Override public final void notified(Notice notice, WireReader frame) {
-synchronized (this) {
-if (frame.readVarLong() != generation) { return; }
-inbox.add(new Arrival(notice, frame));
-}
-arrived();
-}
+    @Override
+    public final void notified(Notice notice, WireReader frame) {
+        synchronized (this) {
+            if (frame.readVarLong() != generation) {
+                return;
+            }
+            inbox.add(new Arrival(notice, frame));
+        }
+        arrived();
+    }
 
-final synchronized boolean isOver() { return closed || flow.isClosed(); }
+    final synchronized boolean isOver() {
+        return closed || flow.isClosed();
+    }
 
-final synchronized boolean hasArrival() { return !inbox.isEmpty(); }
+    final synchronized boolean hasArrival() {
+        return !inbox.isEmpty();
+    }
 
-final synchronized @Nullable Arrival nextArrival() { return inbox.poll(); }
+    final synchronized @Nullable Arrival nextArrival() {
+        return inbox.poll();
+    }
 
-final synchronized DeliveryCopy accept(Arrival arrival) {
-DeliveryCopy delivery = new DeliveryCopy(this, owner.nextToken(), arrival.frame());
-taken++;
-unsettled.put(delivery.token(), delivery.withoutContent());
-return delivery;
-}
+    final synchronized DeliveryCopy accept(Arrival arrival) {
+        DeliveryCopy delivery = new DeliveryCopy(this, owner.nextToken(), arrival.frame());
+        taken++;
+        unsettled.put(delivery.token(), delivery.withoutContent());
+        return delivery;
+    }
 
-final synchronized @Nullable DeliveryCopy unsettled(long token) { return unsettled.get(token); }
+    final synchronized @Nullable DeliveryCopy unsettled(long token) {
+        return unsettled.get(token);
+    }
 
-/**
- * Replaces the credit.
- *
- * @param drain whether the credit lapses when no message is available
- * @param ahead the credit that the acknowledgement of the latest delivery implies
- */
-final synchronized void grant(int messages, boolean drain, int ahead) {
-owner.send(Codecs.FLAG.write(Command.CREDIT.to(id).writeVarLong(taken).writeVarInt(messages), drain).writeVarInt(ahead));
-}
+    /**
+     * Replaces the credit.
+     *
+     * @param drain whether the credit lapses when no message is available
+     * @param ahead the credit that the acknowledgement of the latest delivery implies
+     */
+    final synchronized void grant(int messages, boolean drain, int ahead) {
+        owner.send(Codecs.FLAG
+                .write(Command.CREDIT.to(id).writeVarLong(taken).writeVarInt(messages), drain)
+                .writeVarInt(ahead));
+    }
 
-final synchronized void revoke() {
-generation++;
-inbox.clear();
-owner.send(Command.REVOKE.to(id).writeVarLong(taken));
-}
+    final synchronized void revoke() {
+        generation++;
+        inbox.clear();
+        owner.send(Command.REVOKE.to(id).writeVarLong(taken));
+    }
 
-synchronized void acknowledged(long token) { unsettled.remove(token); }
+    synchronized void acknowledged(long token) {
+        unsettled.remove(token);
+    }
 
-/** Ends a delivery without an acknowledgement. */
-synchronized PendingOutcome returnToOwner(long token, Command how) {
-DeliveryCopy delivery = unsettled.remove(token);
-if (delivery == null) { return PendingOutcome.done(); }
-if (how == Command.FAIL || how == Command.REJECT) { return owner.settle(how.to(delivery.handle())); }
-owner.send(how.to(delivery.handle()));
-return PendingOutcome.done();
-}
+    /** Ends a delivery without an acknowledgement. */
+    synchronized PendingOutcome returnToOwner(long token, Command how) {
+        DeliveryCopy delivery = unsettled.remove(token);
+        if (delivery == null) {
+            return PendingOutcome.done();
+        }
+        if (how == Command.FAIL || how == Command.REJECT) {
+            return owner.settle(how.to(delivery.handle()));
+        }
+        owner.send(how.to(delivery.handle()));
+        return PendingOutcome.done();
+    }
 
-/** The unsettled deliveries stay known, so that a late acknowledgement is rejected instead of ignored. */
-public void close() {
-synchronized (this) {
-if (closed) { return; }
-closed = true;
-revoke();
-owner.send(Command.CLOSE_SESSION.to(id));
-}
-flow.remove(this);
-stopped();
-}
+    /** The unsettled deliveries stay known, so that a late acknowledgement is rejected instead of ignored. */
+    public void close() {
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
+            closed = true;
+            revoke();
+            owner.send(Command.CLOSE_SESSION.to(id));
+        }
+        flow.remove(this);
+        stopped();
+    }
 }

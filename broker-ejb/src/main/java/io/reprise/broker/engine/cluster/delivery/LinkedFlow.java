@@ -1,89 +1,128 @@
 package io.reprise.broker.engine.cluster.delivery;
 
-import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.engine.cluster.CallerCodec;
-import java.util.concurrent.ConcurrentHashMap;
+import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
-import java.util.Optional;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.vpn.Caller;
+import java.util.Optional;
 import java.util.Set;
-import io.reprise.broker.model.message.WireReader;
+import java.util.concurrent.ConcurrentHashMap;
+
 /** A flow that is bound at the owner. It ends with its link. Thread-safe. */
 final class LinkedFlow implements Flow, LinkedOwner.Target {
-final LinkedOwner owner;
-final long id;
-private final Set<LinkedConsumer> consumers = ConcurrentHashMap.newKeySet();
-private volatile Optional<FlowEnd> end = Optional.empty();
-private volatile boolean closed;
+    final LinkedOwner owner;
+    final long id;
+    private final Set<LinkedConsumer> consumers = ConcurrentHashMap.newKeySet();
+    private volatile Optional<FlowEnd> end = Optional.empty();
+    private volatile boolean closed;
 
-private LinkedFlow(LinkedOwner owner) { this.owner = owner; id = owner.nextId(); }
+    private LinkedFlow(LinkedOwner owner) {
+        this.owner = owner;
+        id = owner.nextId();
+    }
 
-static Flow bind(LinkedOwner owner, Caller caller, BindRequest request) {
-LinkedFlow flow = new LinkedFlow(owner);
-owner.open(Codecs.BIND.write(CallerCodec.write(Command.BIND.to(flow.id), caller), request));
-owner.register(flow.id, flow);
-return flow;
-}
+    static Flow bind(LinkedOwner owner, Caller caller, BindRequest request) {
+        LinkedFlow flow = new LinkedFlow(owner);
+        owner.open(Codecs.BIND.write(CallerCodec.write(Command.BIND.to(flow.id), caller), request));
+        owner.register(flow.id, flow);
+        return flow;
+    }
 
-@Override public DeliverySession openSession() {
-requireOpen();
-LinkedSession session = new LinkedSession(this);
-owner.open(Command.OPEN_SESSION.to(id).writeVarLong(session.id));
-add(session);
-return session;
-}
+    @Override
+    public DeliverySession openSession() {
+        requireOpen();
+        LinkedSession session = new LinkedSession(this);
+        owner.open(Command.OPEN_SESSION.to(id).writeVarLong(session.id));
+        add(session);
+        return session;
+    }
 
-void requireOpen() {
-if (closed) {
-throw new BrokerException(end.map(FlowEnd::code).orElse(ErrorCode.NOT_ALLOWED), "The flow is closed: " + endReason());
-}
-}
+    void requireOpen() {
+        if (closed) {
+            throw new BrokerException(
+                    end.map(FlowEnd::code).orElse(ErrorCode.NOT_ALLOWED), "The flow is closed: " + endReason());
+        }
+    }
 
-void add(LinkedConsumer consumer) {
-owner.register(consumer.id, consumer);
-consumers.add(consumer);
-if (closed) { consumer.stopped(); }
-}
+    void add(LinkedConsumer consumer) {
+        owner.register(consumer.id, consumer);
+        consumers.add(consumer);
+        if (closed) {
+            consumer.stopped();
+        }
+    }
 
-void remove(LinkedConsumer consumer) { consumers.remove(consumer); owner.unregister(consumer.id); }
+    void remove(LinkedConsumer consumer) {
+        consumers.remove(consumer);
+        owner.unregister(consumer.id);
+    }
 
-boolean isClosed() { return closed; }
+    boolean isClosed() {
+        return closed;
+    }
 
-@Override public boolean isActive() { return !closed && owner.callIfOpen(Command.IS_ACTIVE.to(id)).map(Codecs.FLAG::read).orElse(false); }
+    @Override
+    public boolean isActive() {
+        return !closed
+                && owner.callIfOpen(Command.IS_ACTIVE.to(id))
+                        .map(Codecs.FLAG::read)
+                        .orElse(false);
+    }
 
-@Override public Optional<ReplayRange> startReplay(String replayId, ReplayRequest request) {
-// The replay id makes it safe to repeat the request at the next owner.
-return Optional.ofNullable(Codecs.RANGE.readNullable(owner.open(Codecs.REPLAY.write(Command.START_REPLAY.to(id).writeString(replayId), request))));
-}
+    @Override
+    public Optional<ReplayRange> startReplay(String replayId, ReplayRequest request) {
+        // The replay id makes it safe to repeat the request at the next owner.
+        return Optional.ofNullable(Codecs.RANGE.readNullable(
+                owner.open(Codecs.REPLAY.write(Command.START_REPLAY.to(id).writeString(replayId), request))));
+    }
 
-@Override public Optional<FlowEnd> end() { return end; }
+    @Override
+    public Optional<FlowEnd> end() {
+        return end;
+    }
 
-@Override public String endReason() { return end.map(FlowEnd::reason).orElse(""); }
+    @Override
+    public String endReason() {
+        return end.map(FlowEnd::reason).orElse("");
+    }
 
-/** Waits for the owner, so that the endpoint is free for a consumer on any node afterwards. */
-@Override public void close() {
-if (stop(Optional.empty())) { var unused = owner.callIfOpen(Command.UNBIND.to(id)); }
-}
+    /** Waits for the owner, so that the endpoint is free for a consumer on any node afterwards. */
+    @Override
+    public void close() {
+        if (stop(Optional.empty())) {
+            var unused = owner.callIfOpen(Command.UNBIND.to(id));
+        }
+    }
 
-@Override public void notified(Notice notice, WireReader frame) {
-if (stop(Optional.of(Codecs.FLOW_END.read(frame)))) { owner.send(Command.UNBIND.to(id)); }
-}
+    @Override
+    public void notified(Notice notice, WireReader frame) {
+        if (stop(Optional.of(Codecs.FLOW_END.read(frame)))) {
+            owner.send(Command.UNBIND.to(id));
+        }
+    }
 
-@Override public void linkEnded(FlowEnd cause) { stop(Optional.of(cause)); }
+    @Override
+    public void linkEnded(FlowEnd cause) {
+        stop(Optional.of(cause));
+    }
 
-private boolean stop(Optional<FlowEnd> cause) {
-synchronized (this) {
-if (closed) { return false; }
-end = cause; closed = true;
-}
-owner.unregister(id);
-consumers.forEach(LinkedConsumer::stopped);
-return true;
-}
+    private boolean stop(Optional<FlowEnd> cause) {
+        synchronized (this) {
+            if (closed) {
+                return false;
+            }
+            end = cause;
+            closed = true;
+        }
+        owner.unregister(id);
+        consumers.forEach(LinkedConsumer::stopped);
+        return true;
+    }
 }

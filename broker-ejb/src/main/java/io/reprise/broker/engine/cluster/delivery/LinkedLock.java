@@ -1,0 +1,84 @@
+package io.reprise.broker.engine.cluster.delivery;
+
+import io.reprise.broker.engine.cluster.Link;
+import io.reprise.broker.engine.cluster.LinkedDelivery;
+import io.reprise.broker.engine.deliver.Fence;
+import io.reprise.broker.model.delivery.FlowEnd;
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.vpn.ClusterLock;
+import java.util.Optional;
+
+/** A lock that the owner holds for this node. Thread-safe. */
+record LinkedLock(LinkedOwner owner, long id, ClusterLock.Holder holder) implements ClusterLock, LinkedOwner.Target {
+    static Optional<ClusterLock> tryLock(LinkedOwner owner, String name, String demand, ClusterLock.Holder holder) {
+        LinkedLock lock = new LinkedLock(owner, owner.nextId(), holder);
+        if (!Codecs.FLAG.read(
+                owner.open(Command.LOCK.to(lock.id).writeString(name).writeString(demand)))) {
+            return Optional.empty();
+        }
+        // No notice is missed for good: a demand is repeated, and the end of the link follows a loss.
+        owner.register(lock.id, lock);
+        return Optional.of(lock);
+    }
+
+    @Override
+    public WorkUnit fence(WorkUnit unit) {
+        return unit.acknowledge(new LinkFence(owner));
+    }
+
+    @Override
+    public void close() {
+        owner.unregister(id);
+        var unused = owner.callIfOpen(Command.UNLOCK.to(id));
+    }
+
+    @Override
+    public void notified(Notice notice, WireReader frame) {
+        if (notice == Notice.LOCK_DEMANDED) {
+            holder.demanded(frame.readString());
+        } else {
+            owner.unregister(id);
+            holder.lost();
+        }
+    }
+
+    @Override
+    public void linkEnded(FlowEnd cause) {
+        holder.lost();
+    }
+
+    private static final class LinkFence extends Fence implements LinkedDelivery {
+        private final Link link;
+
+        LinkFence(LinkedOwner owner) {
+            super(owner.nextToken());
+            link = owner.link();
+        }
+
+        @Override
+        public Link link() {
+            return link;
+        }
+
+        @Override
+        public long handle() {
+            return NO_TOKEN;
+        }
+
+        @Override
+        public PendingOutcome fail() {
+            return PendingOutcome.done();
+        }
+
+        @Override
+        public PendingOutcome reject() {
+            return PendingOutcome.done();
+        }
+
+        @Override
+        public void acknowledged(CommitOutcome outcome) {}
+    }
+}

@@ -1,0 +1,82 @@
+package io.reprise.broker.engine.deliver;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.vpn.ClusterLock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link ClusterLock}s of one ownership epoch. Thread-safe; holders are called without its monitor. */
+public final class LockTable {
+    private final Fence fence;
+    private final Map<String, Held> byName = new HashMap<>();
+    private final AtomicLong term = new AtomicLong(ThreadLocalRandom.current().nextLong());
+    private @Nullable String endReason;
+
+    LockTable(DeliveryTokens tokens) {
+        fence = new Fence(tokens.next());
+    }
+
+    /** See {@link io.reprise.broker.model.vpn.Coordination#tryLock}. Never blocks. */
+    public Optional<ClusterLock> tryLock(String name, String demand, ClusterLock.Holder holder) {
+        Held wanted = new Held(name, holder);
+        Held current;
+        synchronized (this) {
+            if (endReason != null) {
+                throw new BrokerException(ErrorCode.VPN_DOWN, endReason);
+            }
+            current = byName.putIfAbsent(name, wanted);
+        }
+        if (current != null && !demand.isEmpty()) {
+            current.holder.demanded(demand);
+        }
+        return current == null ? Optional.of(wanted) : Optional.empty();
+    }
+
+    public long term() {
+        return term.get();
+    }
+
+    /** Starts a new term. Call it after the locks of an ended link have been released. */
+    public void linkEnded() {
+        term.incrementAndGet();
+    }
+
+    void end(String reason) {
+        List<Held> all;
+        synchronized (this) {
+            endReason = reason;
+            all = List.copyOf(byName.values());
+            byName.clear();
+        }
+        all.forEach(held -> held.holder.lost());
+    }
+
+    private final class Held implements ClusterLock {
+        private final String name;
+        private final ClusterLock.Holder holder;
+
+        Held(String name, ClusterLock.Holder holder) {
+            this.name = name;
+            this.holder = holder;
+        }
+
+        @Override
+        public WorkUnit fence(WorkUnit unit) {
+            return unit.acknowledge(fence);
+        }
+
+        @Override
+        public void close() {
+            synchronized (LockTable.this) {
+                byName.remove(name, this);
+            }
+        }
+    }
+}

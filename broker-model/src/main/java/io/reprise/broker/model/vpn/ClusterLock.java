@@ -1,0 +1,24 @@
+package io.reprise.broker.model.vpn;
+
+import io.reprise.broker.model.publish.WorkUnit;
+
+/** A name that has one holder in the cluster; see {@link Coordination#tryLock}. Thread-safe. */
+public interface ClusterLock extends AutoCloseable {
+    /** Receives events on a thread that must not block, possibly before the lock has been returned. */
+    interface Holder {
+        Holder NONE = () -> {};
+
+        /** The lock has ended with its link or ownership epoch. */
+        void lost();
+
+        /** Another caller wants the lock. */
+        default void demanded(String demand) {}
+    }
+
+    /** Makes the unit fail with {@code DELIVERY_LOST} if the lock's link or ownership epoch has ended, and returns the unit. */
+    WorkUnit fence(WorkUnit unit);
+
+    /** Releases the lock, and waits until another node can take it. Idempotent; never throws. */
+    @Override
+    void close();
+}

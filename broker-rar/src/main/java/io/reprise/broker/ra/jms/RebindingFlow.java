@@ -1,0 +1,263 @@
+package io.reprise.broker.ra.jms;
+
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.delivery.FlowEnd;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.replay.ReplayRange;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.vpn.Coordination;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The flow of one Jakarta Messaging consumer in a cluster, and its only session. When the VPN's owner changes, it binds again, and has no
+ * messages meanwhile. Thread-safe; its monitor is never held while the engine is called.
+ */
+final class RebindingFlow implements Flow {
+    private final Supplier<Flow> binder;
+    private final OwnerRetry retry;
+    private volatile Binding current;
+
+    /** A stopping owner still accepts the settlements of its deliveries, and any other must reject them. */
+    private volatile @Nullable Binding previous;
+
+    private volatile Optional<FlowEnd> end = Optional.empty();
+    private volatile boolean closed;
+    private boolean rebinding;
+    private @Nullable Runnable wakeUp;
+    private volatile Runnable onClosed = () -> {};
+
+    private record Binding(Flow flow, DeliverySession session) {
+        static Binding open(Flow flow) {
+            try {
+                return new Binding(flow, flow.openSession());
+            } catch (BrokerException e) {
+                flow.close();
+                throw flow.end()
+                        .map(cause -> new BrokerException(cause.code(), cause.reason(), e))
+                        .orElse(e);
+            }
+        }
+
+        boolean hasEnded() {
+            return flow.end().isPresent();
+        }
+    }
+
+    RebindingFlow(Supplier<Flow> binder, OwnerRetry retry) {
+        this.binder = binder;
+        this.retry = retry;
+        current = Binding.open(binder.get());
+    }
+
+    @Override
+    public DeliverySession openSession() {
+        watch(current);
+        return new Session();
+    }
+
+    private void watch(Binding binding) {
+        binding.session().whenClosed(() -> check(binding));
+    }
+
+    private void check(Binding binding) {
+        FlowEnd cause = binding.flow().end().orElse(null);
+        synchronized (this) {
+            if (cause == null || closed || rebinding || !binding.equals(current)) {
+                return;
+            }
+            rebinding = true;
+        }
+        if (Coordination.isFailover(cause.code())) {
+            retry.start(
+                    () -> !closed,
+                    this::rebind,
+                    e -> finish(Optional.of(new FlowEnd(e.code(), String.valueOf(e.getMessage())))));
+        } else {
+            finish(Optional.of(cause));
+        }
+    }
+
+    private void rebind() {
+        Binding next = Binding.open(binder.get());
+        Binding obsolete = next;
+        synchronized (this) {
+            if (!closed) {
+                obsolete = previous;
+                previous = current;
+                current = next;
+                rebinding = false;
+            }
+        }
+        if (obsolete != null) {
+            obsolete.session().close();
+            obsolete.flow().close();
+        }
+        watch(next);
+        wake();
+    }
+
+    private void finish(Optional<FlowEnd> cause) {
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
+            end = cause;
+            closed = true;
+        }
+        onClosed.run();
+        wake();
+    }
+
+    private void wake() {
+        Runnable callback;
+        synchronized (this) {
+            callback = wakeUp;
+            wakeUp = null;
+            notifyAll();
+        }
+        if (callback != null) {
+            callback.run();
+        }
+    }
+
+    /** Returns whether an ended binding was replaced before the deadline. */
+    private synchronized boolean awaitSuccessor(Binding ended, long deadlineNanos) {
+        try {
+            while (!closed && ended.equals(current) && deadlineNanos - System.nanoTime() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return !closed && !ended.equals(current);
+    }
+
+    @Override
+    public boolean isActive() {
+        return current.flow().isActive();
+    }
+
+    @Override
+    public Optional<ReplayRange> startReplay(String replayId, ReplayRequest request) {
+        return current.flow().startReplay(replayId, request);
+    }
+
+    @Override
+    public Optional<FlowEnd> end() {
+        return end;
+    }
+
+    @Override
+    public String endReason() {
+        return end.map(FlowEnd::reason).orElse("");
+    }
+
+    @Override
+    public void close() {
+        finish(Optional.empty());
+        current.flow().close();
+    }
+
+    private final class Session implements DeliverySession {
+        @Override
+        public @Nullable Delivery receive(Duration timeout) {
+            long deadlineNanos = System.nanoTime() + timeout.toNanos();
+            while (true) {
+                Binding binding = current;
+                Delivery next =
+                        from(binding, session -> session.receive(Duration.ofNanos(deadlineNanos - System.nanoTime())));
+                if (next != null || !binding.hasEnded() || !awaitSuccessor(binding, deadlineNanos)) {
+                    return next;
+                }
+            }
+        }
+
+        @Override
+        public @Nullable Delivery receiveNow() {
+            return from(current, DeliverySession::receiveNow);
+        }
+
+        @Override
+        public @Nullable Delivery takeNow() {
+            return from(current, DeliverySession::takeNow);
+        }
+
+        private @Nullable Delivery from(Binding binding, Function<DeliverySession, @Nullable Delivery> source) {
+            try {
+                return source.apply(binding.session());
+            } catch (BrokerException e) {
+                if (binding.hasEnded()) {
+                    return null;
+                }
+                throw e;
+            } finally {
+                check(binding);
+            }
+        }
+
+        @Override
+        public void whenAvailable(Runnable callback) {
+            synchronized (RebindingFlow.this) {
+                wakeUp = callback;
+            }
+            Binding binding = current;
+            if (closed) {
+                wake();
+            } else if (!binding.hasEnded()) {
+                binding.session().whenAvailable(RebindingFlow.this::wake);
+            }
+        }
+
+        @Override
+        public void cancelWait() {
+            current.session().cancelWait();
+        }
+
+        @Override
+        public void whenClosed(Runnable callback) {
+            onClosed = callback;
+            if (closed) {
+                callback.run();
+            }
+        }
+
+        @Override
+        public boolean present(Delivery taken) {
+            return holder(taken.token()).present(taken);
+        }
+
+        @Override
+        public void release(Delivery delivery) {
+            holder(delivery.token()).release(delivery);
+        }
+
+        @Override
+        public void giveBack(Delivery delivery) {
+            holder(delivery.token()).giveBack(delivery);
+        }
+
+        @Override
+        public @Nullable Delivery find(long token) {
+            return holder(token).find(token);
+        }
+
+        private DeliverySession holder(long token) {
+            Binding latest = current;
+            Binding earlier = previous;
+            return (earlier != null && earlier.session().find(token) != null ? earlier : latest).session();
+        }
+
+        @Override
+        public void close() {
+            current.session().close();
+            Optional.ofNullable(previous).ifPresent(binding -> binding.session().close());
+        }
+    }
+}

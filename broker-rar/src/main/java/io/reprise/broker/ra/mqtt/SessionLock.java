@@ -1,0 +1,82 @@
+package io.reprise.broker.ra.mqtt;
+
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.ClusterLock;
+import io.reprise.broker.model.vpn.Coordination;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives one node of a cluster the right to change a session. The node holds it while the client is connected and during a review. On a
+ * single server it is always granted. Used only on its session's executor.
+ */
+final class SessionLock {
+    private final Optional<Coordination> cluster;
+    private final SessionId id;
+    private final Runnable interrupted;
+    private @Nullable ClusterLock lock;
+    private Events events = new Events();
+
+    /** @param interrupted runs on any thread when there is a new {@link #interruption} */
+    SessionLock(Broker broker, SessionId id, Runnable interrupted) {
+        cluster = broker.coordination();
+        this.id = id;
+        this.interrupted = interrupted;
+    }
+
+    /**
+     * Takes the lock unless another node has it. Blocks.
+     *
+     * @param eviction the reason with which that node is to disconnect its client; null to leave it connected
+     */
+    boolean tryAcquire(@Nullable Reason eviction) {
+        if (cluster.isPresent() && lock == null) {
+            events = new Events();
+            lock = cluster.get()
+                    .tryLock(id.vpn(), "mqtt/" + id.clientId(), eviction == null ? "" : eviction.name(), events)
+                    .orElse(null);
+            return lock != null;
+        }
+        return true;
+    }
+
+    /** Returns why the lock must be given up, or null. */
+    @Nullable
+    Reason interruption() {
+        return lock == null ? null : events.interruption.get();
+    }
+
+    /** Keeps a node that has lost the lock from overwriting the records of its successor. */
+    WorkUnit fence(WorkUnit unit) {
+        return lock == null ? unit : lock.fence(unit);
+    }
+
+    void release() {
+        if (lock != null) {
+            lock.close();
+            lock = null;
+        }
+    }
+
+    private final class Events implements ClusterLock.Holder {
+        private final AtomicReference<@Nullable Reason> interruption = new AtomicReference<>();
+
+        @Override
+        public void lost() {
+            interrupt(Reason.UNAVAILABLE);
+        }
+
+        @Override
+        public void demanded(String demand) {
+            interrupt(Reason.valueOf(demand));
+        }
+
+        private void interrupt(Reason reason) {
+            if (interruption.compareAndSet(null, reason)) {
+                interrupted.run();
+            }
+        }
+    }
+}
