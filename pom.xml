@@ -54,6 +54,7 @@
     <!-- The API by which a security domain is asked; the server has it. -->
     <version.elytron>2.8.2.Final</version.elytron>
     <version.msc>1.5.6.Final</version.msc>
+    <version.jgroups>5.5.2.Final</version.jgroups>
     <!-- As in version.wildfly, where the subsystem is there. -->
     <version.microprofile.health>4.0.1</version.microprofile.health>
     <!-- As in version.wildfly. -->
@@ -332,6 +333,16 @@
         <groupId>org.wildfly.security</groupId>
         <artifactId>wildfly-elytron-credential-store</artifactId>
         <version>${version.elytron}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jgroups</groupId>
+        <artifactId>jgroups</artifactId>
+        <version>${version.jgroups}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.wildfly</groupId>
+        <artifactId>wildfly-clustering-jgroups-api</artifactId>
+        <version>${version.wildfly}</version>
       </dependency>
       <dependency>
         <groupId>org.jboss.msc</groupId>

@@ -124,7 +124,7 @@
                   <attribute name="script"/>
                   <sequential>
                     <concat destfile="${project.build.directory}/server/offline/@{script}" fixlastline="true">
-                      <header>embed-server --server-config=standalone-full.xml&#10;</header>
+                      <header>embed-server --server-config=${reprise.server.config:standalone-full.xml}&#10;</header>
                       <fileset file="src/main/server/@{script}"/>
                       <footer>stop-embedded-server&#10;</footer>
                     </concat>
@@ -134,6 +134,8 @@
                 <offline script="reprise-undo.cli"/>
                 <offline script="reprise-bearer.cli"/>
                 <offline script="reprise-bearer-undo.cli"/>
+                <offline script="reprise-cluster.cli"/>
+                <offline script="reprise-cluster-undo.cli"/>
                 <macrodef name="library">
                   <attribute name="group"/>
                   <attribute name="name"/>

@@ -43,6 +43,17 @@
       <artifactId>mariadb-java-client</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- The server's JGroups, loaded only in a cluster -->
+    <dependency>
+      <groupId>org.jgroups</groupId>
+      <artifactId>jgroups</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.wildfly</groupId>
+      <artifactId>wildfly-clustering-jgroups-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- The pool of a plain JVM; in a server its datasource is used -->
     <dependency>
       <groupId>com.zaxxer</groupId>

@@ -10,6 +10,9 @@
     <dependencies>
       <!-- The engine makes its EntityManagerFactory itself, from the server's Hibernate (LOG.md L29). -->
       <module name="org.hibernate"/>
+      <!-- The transport of a cluster (JGroupsTransport). A single server does without. -->
+      <module name="org.jgroups" optional="true"/>
+      <module name="org.wildfly.clustering.jgroups.api" optional="true"/>
     </dependencies>
   </sub-deployment>
   <sub-deployment name="broker-rar.rar">

@@ -38,7 +38,11 @@ public final class ConfiguredBase {
     /** Fills an empty or missing directory with the configured server's base. */
     public static void layOut(WildFlyHome home, ServerConfiguration configuration, Path baseDirectory)
             throws IOException {
-        Path configured = new ConfiguredBase(home, configuration.script()).provide();
+        layOut(home, configuration.script(List.of()), baseDirectory);
+    }
+
+    static void layOut(WildFlyHome home, String script, Path baseDirectory) throws IOException {
+        Path configured = new ConfiguredBase(home, script).provide();
         FileTree.copy(configured, baseDirectory);
     }
 

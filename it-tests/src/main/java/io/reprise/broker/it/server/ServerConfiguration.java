@@ -74,7 +74,7 @@ public record ServerConfiguration(
     }
 
     /** The commands for an embedded server; equal configurations give equal texts. */
-    String script() {
+    String script(List<String> additions) {
         List<String> parts = new ArrayList<>();
         parts.add("embed-server --server-config=" + FILE + " --std-out=discard");
         if (!artemis) {
@@ -95,6 +95,7 @@ public record ServerConfiguration(
             parts.add(resource("health.cli"));
         }
         parts.add(datasources.stream().map(ApplicationDatasource::script).collect(Collectors.joining("\n")));
+        parts.addAll(additions);
         parts.add("stop-embedded-server");
         return String.join("\n", parts) + "\n";
     }

@@ -44,9 +44,14 @@ public final class WildFlyServer implements AutoCloseable {
 
     /** Lays out a fresh base directory, deleting what is there, and starts nothing yet. */
     public static WildFlyServer create(ServerSettings settings) {
+        return create(settings, List.of());
+    }
+
+    /** As {@link #create(ServerSettings)}, with further CLI commands applied to the configuration. */
+    static WildFlyServer create(ServerSettings settings, List<String> commands) {
         try {
             FileTree.delete(settings.baseDirectory());
-            ConfiguredBase.layOut(settings.home(), settings.configuration(), settings.baseDirectory());
+            ConfiguredBase.layOut(settings.home(), settings.configuration().script(commands), settings.baseDirectory());
             DriverModule.add(settings.baseDirectory());
             PropertiesFile.write(settings.baseDirectory(), settings.properties());
             writeUsers(settings);

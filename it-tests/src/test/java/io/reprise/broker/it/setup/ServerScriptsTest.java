@@ -18,14 +18,16 @@ class ServerScriptsTest {
 
     @Test
     void thePropertiesFileListsExactlyTheKeysThatTheScriptsRead() throws IOException {
-        Set<String> read = new HashSet<>();
+        // The build adds a first line to the offline scripts.
+        Set<String> read =
+                new HashSet<>(matches(Path.of("../broker-ear/pom.xml"), "embed-server .*\\{(reprise[.a-z]+)"));
         try (Stream<Path> files = Files.list(SCRIPTS)) {
             for (Path file : files.toList()) {
-                read.addAll(matches(file, "\\$\\{(reprise[.a-z]+)"));
+                read.addAll(matches(file, "\\$\\{(reprise[.a-zA-Z]+)"));
             }
         }
 
-        assertThat(read).isEqualTo(matches(SCRIPTS.resolve("reprise.properties"), "(?m)^#?(reprise[.a-z]+)="));
+        assertThat(read).isEqualTo(matches(SCRIPTS.resolve("reprise.properties"), "(?m)^#?(reprise[.a-zA-Z]+)="));
     }
 
     @Test

@@ -67,7 +67,11 @@ public final class ShippedServer implements AutoCloseable {
 
     /** The configuration that is used, line by line without indents. */
     List<String> configuration() throws IOException {
-        try (Stream<String> lines = Files.lines(HOME.resolve("standalone/configuration/standalone-full.xml"))) {
+        return configuration("standalone-full.xml");
+    }
+
+    List<String> configuration(String file) throws IOException {
+        try (Stream<String> lines = Files.lines(HOME.resolve("standalone/configuration/" + file))) {
             return lines.map(String::strip).filter(line -> !line.isEmpty()).toList();
         }
     }

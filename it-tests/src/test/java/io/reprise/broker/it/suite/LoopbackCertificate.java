@@ -11,6 +11,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
@@ -34,6 +35,20 @@ public record LoopbackCertificate(Path keyStore) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns the properties with which {@code reprise-cluster.cli} presents and trusts this certificate. */
+    public Map<String, String> clusterProperties() {
+        String path = keyStore.toAbsolutePath().toString();
+        return Map.of(
+                "reprise.cluster.keyStore",
+                path,
+                "reprise.cluster.keyStorePassword",
+                PASSWORD,
+                "reprise.cluster.trustStore",
+                path,
+                "reprise.cluster.trustStorePassword",
+                PASSWORD);
     }
 
     /** Returns a context for a server that presents this certificate. */

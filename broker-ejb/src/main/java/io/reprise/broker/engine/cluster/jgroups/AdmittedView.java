@@ -1,0 +1,26 @@
+package io.reprise.broker.engine.cluster.jgroups;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jgroups.Address;
+
+/** A view, divided into members and refused nodes with the reason for each. */
+record AdmittedView(List<Address> members, Map<Address, String> refused) {
+    /** Admits each node that conflicts with no member before it. */
+    static AdmittedView of(Stream<Address> byPrecedence) {
+        AdmittedView view = new AdmittedView(new ArrayList<>(), new HashMap<>());
+        byPrecedence.distinct().forEachOrdered(view::consider);
+        return view;
+    }
+
+    private void consider(Address candidate) {
+        NodeIdentity identity = NodeIdentity.of(candidate);
+        members.stream()
+                .flatMap(member -> identity.conflictWith(NodeIdentity.of(member)).stream())
+                .findFirst()
+                .ifPresentOrElse(reason -> refused.put(candidate, reason), () -> members.add(candidate));
+    }
+}

@@ -1,0 +1,47 @@
+package io.reprise.broker.engine.lifecycle;
+
+import io.reprise.broker.engine.cluster.ClusterMember;
+import io.reprise.broker.engine.cluster.jgroups.JGroupsTransport;
+import io.reprise.broker.engine.cluster.jgroups.NodeIdentity;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+
+/** Reads what {@code reprise-cluster.cli} configured. Works only in the naming context of {@link Lifecycle}. */
+@SuppressWarnings("BanJNDI") // The names are constants in the local namespace.
+final class ServerCluster {
+    private ServerCluster() {}
+
+    /** Returns this server as a member that has not joined yet; empty on a single server. */
+    static Optional<ClusterMember> member(String node, Supplier<String> database) {
+        if (System.getProperty("reprise.cluster.channelFactory") == null) {
+            return Optional.empty();
+        }
+        try {
+            String transactionNodeId = transactionNodeId();
+            if (transactionNodeId.equals("1")) {
+                throw new IllegalStateException(
+                        "Node '" + node
+                                + "' has the default transaction node identifier '1', so it could roll back the transactions of other cluster nodes. Set a unique jboss.tx.node.id");
+            }
+            Object factory = InitialContext.doLookup("java:comp/env/channelFactory");
+            return Optional.of(new ClusterMember(
+                    JGroupsTransport.create(factory, () -> new NodeIdentity(node, transactionNodeId, database.get())),
+                    transactionNodeId));
+        } catch (NamingException | ReflectiveOperationException e) {
+            throw new IllegalStateException("Cannot read the server's cluster configuration: " + e, e);
+        }
+    }
+
+    /**
+     * Asks Narayana, because the identifier need not come from {@code jboss.tx.node.id}. The management model cannot be read during boot,
+     * and a dependency on Narayana's private module would log a warning on every server.
+     */
+    private static String transactionNodeId() throws NamingException, ReflectiveOperationException {
+        Object registry = InitialContext.doLookup("java:jboss/TransactionSynchronizationRegistry");
+        Class<?> control =
+                registry.getClass().getClassLoader().loadClass("com.arjuna.ats.arjuna.coordinator.TxControl");
+        return String.valueOf(control.getMethod("getXANodeName").invoke(null));
+    }
+}

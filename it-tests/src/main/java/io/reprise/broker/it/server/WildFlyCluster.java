@@ -1,0 +1,100 @@
+package io.reprise.broker.it.server;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jboss.shrinkwrap.api.Archive;
+
+/**
+ * WildFly servers on loopback that {@code reprise-cluster.cli} has made a cluster. The nodes are named {@code node1}, {@code node2} and so
+ * on. To use TLS, put the script's key store properties in the settings. Used by one thread at a time.
+ */
+public final class WildFlyCluster implements AutoCloseable {
+    private final List<ClusterNode> nodes = new ArrayList<>();
+
+    private WildFlyCluster(List<ServerSettings> settings, boolean switched) {
+        List<NodeNetwork> networks = NodeNetwork.connect(settings.size(), switched);
+        for (int i = 0; i < settings.size(); i++) {
+            nodes.add(new ClusterNode(name(i), settings.get(i), networks.get(i)));
+        }
+    }
+
+    /** Lays out equal nodes in subfolders of the base directory, on free ports. Starts nothing. */
+    public static WildFlyCluster create(ServerSettings common, int size) {
+        return create(copies(common, size));
+    }
+
+    /** Lays out one node for each of the settings. Starts nothing. */
+    public static WildFlyCluster create(List<ServerSettings> nodes) {
+        return new WildFlyCluster(nodes, false);
+    }
+
+    /** As {@link #create(ServerSettings, int)}, with proxies that can cut a node off. */
+    public static WildFlyCluster createWithSwitches(ServerSettings common, int size) {
+        return new WildFlyCluster(copies(common, size), true);
+    }
+
+    /** Starts all nodes and waits until their brokers are ready. The first node owns the VPNs that exist. */
+    public void start() {
+        inParallel(node -> node.server().start());
+        for (ClusterNode node : nodes) {
+            node.redeploy();
+        }
+    }
+
+    /** Deploys an application on every node. */
+    public void deploy(Archive<?> application) {
+        inParallel(node -> node.server().management().deploy(application));
+    }
+
+    /** Returns a node by its index, from 0. */
+    public ClusterNode node(int index) {
+        return nodes.get(index);
+    }
+
+    public List<ClusterNode> nodes() {
+        return List.copyOf(nodes);
+    }
+
+    /** Stops all nodes. Their directories stay, for the logs. */
+    @Override
+    public void close() {
+        nodes.forEach(ClusterNode::reconnect);
+        for (int i = nodes.size() - 1; i >= 0; i--) {
+            nodes.get(i).close();
+        }
+    }
+
+    private void inParallel(Consumer<ClusterNode> step) {
+        try {
+            CompletableFuture.allOf(nodes.stream()
+                            .map(node -> CompletableFuture.runAsync(
+                                    () -> step.accept(node), work -> new Thread(work, node.name()).start()))
+                            .toArray(CompletableFuture<?>[]::new))
+                    .join();
+        } catch (CompletionException failure) {
+            throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
+        }
+    }
+
+    private static List<ServerSettings> copies(ServerSettings common, int size) {
+        return IntStream.range(0, size)
+                .mapToObj(i -> new ServerSettings(
+                        common.home(),
+                        common.baseDirectory().resolve(name(i)),
+                        0,
+                        0,
+                        common.configuration(),
+                        common.users(),
+                        common.javaOptions(),
+                        common.properties()))
+                .toList();
+    }
+
+    private static String name(int index) {
+        return "node" + (index + 1);
+    }
+}
