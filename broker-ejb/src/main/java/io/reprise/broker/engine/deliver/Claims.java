@@ -79,6 +79,12 @@ final class Claims {
         return claim != null && claim.returning != DeliveryFact.FAILED;
     }
 
+    /** Whether it is in flight to a consumer that uses batches. */
+    boolean isOfBatchingConsumer(long msgId) {
+        Claim claim = inFlight.get(msgId);
+        return claim != null && claim.delivery != null && claim.delivery.batchRole() != BatchRole.NONE;
+    }
+
     /** It was read; there must be a claim. */
     void read(long msgId, EngineDelivery delivery) {
         Objects.requireNonNull(inFlight.get(msgId)).delivery = delivery;

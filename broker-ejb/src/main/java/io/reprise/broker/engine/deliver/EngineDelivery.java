@@ -63,6 +63,8 @@ public final class EngineDelivery implements Delivery {
     private volatile @Nullable Runnable onOutcome;
 
     private volatile OptionalInt strikesAfterLoss = OptionalInt.empty();
+
+    private volatile BatchRole batchRole = BatchRole.NONE;
     /** What must be in the log before it is presented; null if nothing must. */
     private final @Nullable Announcement mark;
     /** Application code has it, or has had it: a failure counts. */
@@ -208,6 +210,23 @@ public final class EngineDelivery implements Delivery {
         session.dispatch().remoteReturns().suspect(this);
     }
 
+    BatchRole batchRole() {
+        return batchRole;
+    }
+
+    void batchRole(BatchRole role) {
+        batchRole = role;
+    }
+
+    boolean mustRunAlone() {
+        return deliveryCount > 1 || doubted();
+    }
+
+    /** Whether it is one of several in a batch, whose failure is not counted. */
+    public boolean isBatched() {
+        return batchRole == BatchRole.MEMBER;
+    }
+
     boolean isLastAttemptOfSuspect() {
         return outlook.suspect() && policy().isExhausted(deliveryCount);
     }
@@ -223,9 +242,9 @@ public final class EngineDelivery implements Delivery {
         marked = true;
     }
 
-    /** The strikes to store; empty unless its connection ended while it was open. */
+    /** The strikes to store; empty unless its connection ended while it was open, or its batch failed. */
     public OptionalInt strikesAfterLoss() {
-        return strikesAfterLoss;
+        return isBatched() ? OptionalInt.of(0) : strikesAfterLoss;
     }
 
     /** The reason to record if this attempt is the last. */
@@ -281,7 +300,7 @@ public final class EngineDelivery implements Delivery {
      * marked: of the two, one sees the other's step.
      */
     public boolean beginMarking() {
-        if (marked || !isPresented()) {
+        if (marked || !isPresented() || batchRole.isShareable()) {
             return false;
         }
         marked = true;

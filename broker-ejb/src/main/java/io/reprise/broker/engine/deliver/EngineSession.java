@@ -164,6 +164,34 @@ final class EngineSession implements DeliverySession {
         return handOver.present(own);
     }
 
+    @Override
+    public boolean beginBatch(Delivery taken) {
+        EngineDelivery own = find(taken.token());
+        if (own == null) {
+            return false;
+        }
+        own.batchRole(own.mustRunAlone() ? BatchRole.RETRY : BatchRole.FIRST);
+        return present(own);
+    }
+
+    @Override
+    public @Nullable Delivery extendBatch(Delivery previous) {
+        EngineDelivery last = find(previous.token());
+        EngineDelivery next = last != null && last.batchRole().isShareable() ? takeNow() : null;
+        if (last == null || next == null) {
+            return null;
+        }
+        if (!next.mustRunAlone()) {
+            next.batchRole(BatchRole.MEMBER);
+            if (handOver.present(next)) {
+                last.batchRole(BatchRole.MEMBER);
+                return next;
+            }
+        }
+        giveBack(next);
+        return null;
+    }
+
     private long claim() {
         SelectorScan scan = flow.scan();
         return scan == null ? handOver.claim(this) : new SelectiveClaim(dispatch, this, scan).claim();

@@ -189,7 +189,7 @@ final class HandOver {
         if (first) {
             sink.delivered(nowMillis - delivery.spooledTimeMillis());
         }
-        if (!delivery.isMarked() && !delivery.wasSent()) {
+        if (!delivery.isMarked() && !delivery.wasSent() && !delivery.batchRole().isShareable()) {
             sink.presented(delivery);
         }
         return true;

@@ -6,9 +6,11 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.MessageState;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 
@@ -29,6 +31,9 @@ final class MessagePlaces {
     private final TreeSet<Long> oftenFailed = new TreeSet<>();
     /** When replayed copies expire; of those that do. */
     private final Map<Long, Long> expirations = new HashMap<>(0);
+
+    /** Messages of prepared batches. Their partitions stay with their sessions, so that a rollback keeps the order. */
+    private final Set<Long> pinningPartition = new HashSet<>(0);
 
     private final FactBook facts;
 
@@ -110,6 +115,9 @@ final class MessagePlaces {
             // What an earlier core's end counts: a session was quicker to take it than the log to say so.
             seen(msgId, attemptsNow);
         } else if (drop(msgId) || outOfReach.decided(msgId)) {
+            if (attemptsNow == 0) {
+                remote.doubt(msgId, 0); // its prepared batch was rolled back
+            }
             seen(msgId, attemptsNow);
             offer(msgId, notBeforeMillis, nowMillis);
         } else if (free.contains(msgId) || buffers.contains(msgId)) {
@@ -153,7 +161,10 @@ final class MessagePlaces {
 
     void prepared(long msgId) {
         claims.acknowledged(msgId);
-        if (!drop(msgId)) {
+        if (partitions.areUsed() && claims.isOfBatchingConsumer(msgId)) {
+            claims.drop(msgId);
+            pinningPartition.add(msgId);
+        } else if (!drop(msgId)) {
             // Delivered by an earlier core of this VPN, which was rebuilt since.
             takeUnpresented(msgId);
         }
@@ -213,6 +224,9 @@ final class MessagePlaces {
     }
 
     void returning(EngineDelivery delivery, DeliveryFact why) {
+        if (delivery.isBatched() && claims.isOf(delivery)) {
+            remote.doubt(delivery.msgId(), 0);
+        }
         claims.returning(delivery, why);
         assert facts.holds(delivery.msgId(), fact(delivery.msgId()));
     }
@@ -389,7 +403,7 @@ final class MessagePlaces {
 
     private boolean drop(long msgId) {
         boolean dropped = claims.drop(msgId);
-        if (dropped) {
+        if (dropped || pinningPartition.remove(msgId)) {
             partitions.gaveUp(free.partitionOf(msgId));
         }
         return dropped;

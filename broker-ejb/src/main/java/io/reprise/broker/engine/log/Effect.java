@@ -183,7 +183,16 @@ public sealed interface Effect {
      * @param messages messages it publishes, with their placements as admitted; ids are given at commit, so those here count
      *     from 0
      * @param publishers publisher sequences to mark as accepted
+     * @param batch whether it acknowledges a batch, whose rollback counts no attempt
      */
     record PreparedWork(
-            List<AckRef> acknowledgements, List<MessageSlot> messages, List<PublisherAccepted> publishers) {}
+            List<AckRef> acknowledgements,
+            List<MessageSlot> messages,
+            List<PublisherAccepted> publishers,
+            boolean batch) {
+        public PreparedWork(
+                List<AckRef> acknowledgements, List<MessageSlot> messages, List<PublisherAccepted> publishers) {
+            this(acknowledgements, messages, publishers, false);
+        }
+    }
 }

@@ -66,6 +66,9 @@ public final class EntryCodec {
     private static final int RECOUNTED = 23;
     private static final int REPLAY_SKIPPED = 24;
 
+    /** Precedes the work of a prepared batch. It cannot be a count of acknowledgements, with which other work begins. */
+    private static final int BATCH_MARKER = Integer.MAX_VALUE;
+
     private EntryCodec() {}
 
     /** The head of a takeover's opening entry [LOG.md L7]: it brings no totals, so what was counted before stands. */
@@ -305,6 +308,9 @@ public final class EntryCodec {
     }
 
     private static void writeWork(WireWriter out, PreparedWork work) {
+        if (work.batch()) {
+            out.writeVarInt(BATCH_MARKER);
+        }
         out.writeVarInt(work.acknowledgements().size());
         for (AckRef ack : work.acknowledgements()) {
             out.writeVarLong(ack.endpointId()).writeVarInt(ack.generation());
@@ -316,9 +322,11 @@ public final class EntryCodec {
     }
 
     private static PreparedWork readWork(WireReader in) {
-        int ackCount = in.readCount();
-        List<AckRef> acks = new ArrayList<>(ackCount);
-        for (int i = 0; i < ackCount; i++) {
+        int first = in.readVarInt();
+        boolean batch = first == BATCH_MARKER;
+        long ackCount = batch ? in.readCount() : Integer.toUnsignedLong(first);
+        List<AckRef> acks = new ArrayList<>();
+        for (long i = 0; i < ackCount; i++) {
             acks.add(new AckRef(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarInt()));
         }
         List<MessageSlot> messages = SlotCodec.readAll(in);
@@ -327,7 +335,7 @@ public final class EntryCodec {
         for (int i = 0; i < publisherCount; i++) {
             publishers.add(readPublisher(in));
         }
-        return new PreparedWork(acks, messages, publishers);
+        return new PreparedWork(acks, messages, publishers, batch);
     }
 
     private static void writePublisher(WireWriter out, PublisherAccepted publisher) {

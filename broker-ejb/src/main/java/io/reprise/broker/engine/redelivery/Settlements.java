@@ -29,7 +29,7 @@ public final class Settlements implements SettlementSink {
 
     @Override
     public PendingOutcome release(EngineDelivery delivery) {
-        return core.offer(new ReleaseOperation(delivery, true, core));
+        return core.offer(new ReleaseOperation(delivery, !delivery.isBatched() || delivery.isRejected(), core));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.Outcomes;
 import io.reprise.broker.engine.commit.Planned;
 import io.reprise.broker.engine.commit.SubjectHeads;
+import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.Effect.BranchDecided;
@@ -13,6 +14,7 @@ import io.reprise.broker.engine.log.Effect.BranchForgotten;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
 import io.reprise.broker.engine.log.Effect.BranchResolved;
 import io.reprise.broker.engine.log.Effect.Counted;
+import io.reprise.broker.engine.log.Effect.Doubted;
 import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
 import io.reprise.broker.engine.log.Effect.Removal;
@@ -82,7 +84,8 @@ final class BranchDecider {
         }
         acks.forEach(draft::prepared);
         draft.branch(prepare.branch());
-        draft.effect(new BranchPrepared(prepare.branch(), new PreparedWork(acks, slots, publishers)));
+        boolean batch = work.acknowledgements().stream().anyMatch(EngineDelivery::isBatched);
+        draft.effect(new BranchPrepared(prepare.branch(), new PreparedWork(acks, slots, publishers, batch)));
         draft.include(prepare, Outcomes.DONE);
         return true;
     }
@@ -192,8 +195,17 @@ final class BranchDecider {
         for (AckRef ack : branch.work().acknowledgements()) {
             EndpointState on = state.endpoint(ack.endpointId());
             if (on != null && (draft.isOn(ack) || draft.isSetAside(ack))) {
+                boolean batch = branch.work().batch();
+                if (batch) {
+                    draft.effect(new Doubted(
+                            ack.endpointId(),
+                            ack.generation(),
+                            ack.msgId(),
+                            on.strikes(ack.msgId()).orElse(0)));
+                }
                 int attempts = Math.max(
-                        on.attempts(ack.generation(), ack.msgId()) + 1, on.presented(ack.generation(), ack.msgId()));
+                        on.attempts(ack.generation(), ack.msgId()) + (batch ? 0 : 1),
+                        on.presented(ack.generation(), ack.msgId()));
                 draft.effect(new Counted(ack.endpointId(), ack.generation(), ack.msgId(), attempts));
             }
         }

@@ -47,7 +47,10 @@ final class Heads {
         Arbitrary<AckRef> acks =
                 Combinators.combine(numbers(), counts(), numbers(), counts()).as(AckRef::new);
         return Combinators.combine(
-                        acks.list().ofMaxSize(4), slots(), publishers().list().ofMaxSize(3))
+                        acks.list().ofMaxSize(4),
+                        slots(),
+                        publishers().list().ofMaxSize(3),
+                        Arbitraries.of(false, true))
                 .as(PreparedWork::new);
     }
 

@@ -57,6 +57,22 @@ class L26PreparedBranchTest {
         broker.close();
     }
 
+    @ParameterizedTest
+    @EnumSource(Between.class)
+    void aRolledBackBatchIsUncountedAndRetriedSingly(Between between) {
+        broker.publish("in", "a");
+        broker.publish("in", "b");
+        broker.vpn
+                .prepare(BRANCH, DeliveryBatchTest.batch(broker.consume("in")))
+                .orThrow();
+        happens(between);
+
+        broker.vpn.rollbackPrepared(BRANCH).orThrow();
+
+        assertThat(DeliveryBatchTest.commitBatches(broker, broker.consume("in"), 2))
+                .containsExactly("a1", "b1");
+    }
+
     private void happens(Between between) {
         switch (between) {
             case NOTHING -> {}

@@ -1,13 +1,15 @@
 package io.reprise.broker.model.consumer;
 
+import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The consumer SPI: pushes the messages of a {@link Flow} to a {@link DeliveryHandler}, one per credit. It starts without credit and holds
- * no thread while it waits. Thread-safe; only {@link #present} and {@link #requestOne} can block.
+ * no thread while it waits. Thread-safe; only presenting and {@link #requestOne} can block.
  *
  * <p>Deliveries are settled by {@link Delivery#token}. To accept several atomically, or together with publishes, use a {@link
  * io.reprise.broker.model.publish.WorkUnit}.
@@ -48,6 +50,16 @@ public interface Receiver extends AutoCloseable {
      * @throws io.reprise.broker.model.error.BrokerException if the attempt cannot be recorded; release the delivery
      */
     boolean present(long token);
+
+    /** See {@link DeliverySession#beginBatch}. */
+    default boolean beginBatch(long token) {
+        return present(token);
+    }
+
+    /** See {@link DeliverySession#extendBatch}. Call it only within {@link DeliveryHandler#onDelivery}. It uses no credit. */
+    default @Nullable Delivery extendBatch(Delivery previous) {
+        return null;
+    }
 
     /**
      * Settles a delivery. Failing or rejecting one that was neither presented nor sent only releases it.

@@ -91,6 +91,17 @@ final class SessionReceiver implements Receiver {
     }
 
     @Override
+    public boolean beginBatch(long token) {
+        Delivery delivery = session.find(token);
+        return delivery != null && session.beginBatch(delivery);
+    }
+
+    @Override
+    public @Nullable Delivery extendBatch(Delivery previous) {
+        return session.extendBatch(previous);
+    }
+
+    @Override
     public PendingOutcome settle(long token, Outcome outcome) {
         Delivery delivery = session.find(token);
         if (delivery == null) {

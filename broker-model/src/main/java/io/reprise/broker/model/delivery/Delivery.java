@@ -11,7 +11,7 @@ public interface Delivery extends StoredMessage {
         return NO_TOKEN;
     }
 
-    /** Whether a remote consumer may have seen the message in an attempt that was not counted. */
+    /** Whether a consumer may have seen the message in an attempt that was not counted. */
     default boolean doubted() {
         return false;
     }

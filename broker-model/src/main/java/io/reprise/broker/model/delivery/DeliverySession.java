@@ -46,6 +46,25 @@ public interface DeliverySession extends AutoCloseable {
     }
 
     /**
+     * Like {@link #present}, for the first message of a transaction that {@link #extendBatch} may add to. A message that has failed
+     * before or is {@linkplain Delivery#doubted doubted} stays alone.
+     */
+    default boolean beginBatch(Delivery taken) {
+        return present(taken);
+    }
+
+    /**
+     * Takes and presents the next message of a batch, without waiting for one. If a batch of two or more messages fails in any way, no
+     * attempt is counted and its messages become {@linkplain Delivery#doubted doubted}.
+     *
+     * @param previous the batch's last message so far
+     * @return null if no message can join the batch
+     */
+    default @Nullable Delivery extendBatch(Delivery previous) {
+        return null;
+    }
+
+    /**
      * Names what is run, by a broker's thread that must not be held, after a {@code receiveNow} that returned null may now
      * succeed (or the flow has ended): it only hands over, e.g. schedules a work. Once for each such null.
      */

@@ -79,6 +79,11 @@ public final class ServerTransactions {
         }
     }
 
+    /** Whether this thread has a transaction that can still commit. */
+    public boolean isActive() {
+        return registry != null && registry.getTransactionStatus() == Status.STATUS_ACTIVE;
+    }
+
     /** Whether this thread is still associated with a transaction that was rolled back, as it is after a time-out. */
     public boolean isRolledBack() {
         int status = registry == null ? Status.STATUS_NO_TRANSACTION : registry.getTransactionStatus();

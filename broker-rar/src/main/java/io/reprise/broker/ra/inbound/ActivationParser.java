@@ -2,6 +2,7 @@ package io.reprise.broker.ra.inbound;
 
 import static io.reprise.broker.ra.inbound.ActivationProperty.*;
 import static io.reprise.broker.ra.inbound.ActivationProperty.FAILURE_PAUSE_INTERVAL;
+import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_MESSAGES_PER_TRANSACTION;
 import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_REDELIVERY;
 import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_SEQUENTIAL_DELIVERY_FAILURES;
 import static io.reprise.broker.ra.inbound.ActivationProperty.PREFETCH;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** From given properties to settings: values, defaults, and what does not go together [spec 4.1]. */
 final class ActivationParser {
     private static final int MAX_SESSIONS = 10_000;
+    private static final int MAX_BATCH_MESSAGES = 1_000;
     private static final int DEFAULT_SESSIONS = 15;
     private static final int BEANS_PER_PROCESSOR = 4;
     private static final Duration DEFAULT_SETUP_INTERVAL = Duration.ofSeconds(2);
@@ -245,6 +247,7 @@ final class ActivationParser {
         return new ActivationSettings.Delivery(
                 given.oneOf(ACKNOWLEDGE_MODE, DUPS_OK).orElse(false),
                 given.number(MAX_SESSION, 1, MAX_SESSIONS, Math.min(sessions, BEANS_PER_PROCESSOR * processors)),
+                given.number(MAX_MESSAGES_PER_TRANSACTION, 1, MAX_BATCH_MESSAGES, 1),
                 given.duration(TRANSACTION_TIMEOUT, Duration.ofSeconds(1)).orElse(Duration.ZERO),
                 given.duration(STOP_TIMEOUT, Duration.ofMillis(1)).orElse(DEFAULT_STOP_TIMEOUT),
                 given.parsed(DESERIALIZATION_ALLOW_LIST, DeserializationAllowList::parse)

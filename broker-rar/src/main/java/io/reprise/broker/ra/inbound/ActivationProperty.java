@@ -121,6 +121,11 @@ public enum ActivationProperty {
             "seconds, or an ISO 8601 duration such as `PT30S`; 0 is the server's default",
             "0",
             "The timeout of a delivery's transaction."),
+    MAX_MESSAGES_PER_TRANSACTION(
+            "maxMessagesPerTransaction",
+            "1–1000",
+            "1",
+            "How many waiting messages may [share a transaction](jakarta-messaging.md#several-messages-per-transaction). More than 1 requires a container-managed transaction."),
     STOP_TIMEOUT(
             "stopTimeout", "milliseconds, or ISO 8601", "30000", "How long undeploying waits for running deliveries."),
     DESERIALIZATION_ALLOW_LIST(

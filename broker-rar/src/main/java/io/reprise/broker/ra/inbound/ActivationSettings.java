@@ -62,6 +62,7 @@ public record ActivationSettings(
         return "acknowledgeMode=" + (delivery.dupsOk() ? "Dups-ok-acknowledge" : "Auto-acknowledge")
                 + ", maxSession=" + delivery.maxSession()
                 + ", transactionTimeout=" + delivery.transactionTimeout()
+                + ", maxMessagesPerTransaction=" + delivery.maxMessagesPerTransaction()
                 + ", stopTimeout=" + delivery.stopTimeout()
                 + ", setupAttempts=" + setup.attempts()
                 + ", setupInterval=" + setup.interval()
@@ -164,6 +165,7 @@ public record ActivationSettings(
     public record Delivery(
             boolean dupsOk,
             int maxSession,
+            int maxMessagesPerTransaction,
             Duration transactionTimeout,
             Duration stopTimeout,
             DeserializationAllowList allowList) {}

@@ -28,7 +28,7 @@ final class ActivationTally {
                 failed.increment();
                 yield streak.failed(msgId);
             }
-            case REFUSED, IN_DOUBT -> false;
+            case REFUSED, BATCH_FAILED, IN_DOUBT -> false;
         };
     }
 

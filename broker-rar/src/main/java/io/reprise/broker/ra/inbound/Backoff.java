@@ -23,6 +23,7 @@ final class Backoff {
                 refusals = 0;
                 yield Duration.ZERO;
             }
+            case BATCH_FAILED -> Duration.ZERO;
             case FAILED -> doubled(FIRST_AFTER_FAILURE, failures++ - 1, LONGEST_AFTER_FAILURE);
             case REFUSED -> doubled(FIRST_AFTER_REFUSAL, refusals++, LONGEST_AFTER_REFUSAL);
         };

@@ -12,13 +12,12 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.function.BooleanSupplier;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One session's way to the bean, and the protocol of one delivery: before, listener, after, always the three, on one thread, one
- * message [JCA 2.1 §13.5.6, WILDFLY.md 1]. One thread at a time.
+ * One session's way to the bean, and the protocol of one transaction: before, the listener for each message, after, all on one
+ * thread [JCA 2.1 §13.5.6, WILDFLY.md 1]. One thread at a time.
  */
 final class BeanEndpoint {
     private static final Logger LOG = SafeLogger.of(BeanEndpoint.class);
@@ -30,6 +29,20 @@ final class BeanEndpoint {
     private final Duration transactionTimeout;
     private final @Nullable XAResource resource;
     private @Nullable MessageEndpoint endpoint;
+
+    /** The messages of one transaction. */
+    interface Messages {
+        /** Called right before the listener, when everything else is ready. Returns null if the message must not be delivered. */
+        @Nullable
+        Message first();
+
+        /** Whether the transaction has room for another message. */
+        boolean hasRoom();
+
+        /** Returns null if no message is available. */
+        @Nullable
+        Message next();
+    }
 
     /** @param resource enlisted in each delivery's transaction; null if deliveries have none */
     BeanEndpoint(
@@ -56,12 +69,11 @@ final class BeanEndpoint {
     }
 
     /**
-     * Delivers one message; nothing of it stays on the thread.
+     * Delivers the messages of one transaction; nothing of it stays on the thread.
      *
-     * @param present asked right before the listener is called, when everything else is ready: whether it may have the message
      * @param voteRollback called when the listener threw, before the transaction ends
      */
-    Attempt deliver(Message message, BooleanSupplier present, Runnable voteRollback) {
+    Attempt deliver(Messages messages, Runnable voteRollback) {
         MessageEndpoint to = endpoint;
         if (to == null) {
             return Attempt.refused(new UnavailableException("no endpoint"));
@@ -69,7 +81,7 @@ final class BeanEndpoint {
         Thread thread = Thread.currentThread();
         ClassLoader own = thread.getContextClassLoader();
         try {
-            return deliver(to, message, present, voteRollback);
+            return deliver(to, messages, voteRollback);
         } finally {
             transactions.clearThread();
             thread.setContextClassLoader(own);
@@ -90,7 +102,7 @@ final class BeanEndpoint {
         }
     }
 
-    private Attempt deliver(MessageEndpoint to, Message message, BooleanSupplier present, Runnable voteRollback) {
+    private Attempt deliver(MessageEndpoint to, Messages messages, Runnable voteRollback) {
         Throwable refusal = before(to);
         if (refusal != null) {
             voteRollback.run();
@@ -99,7 +111,7 @@ final class BeanEndpoint {
             close();
             return Attempt.refused(refusal);
         }
-        Attempt attempt = present((MessageListener) to, message, present);
+        Attempt attempt = present((MessageListener) to, messages);
         if (attempt.failure() != null) {
             voteRollback.run();
             transactions.markRollbackOnly();
@@ -127,16 +139,25 @@ final class BeanEndpoint {
     }
 
     /** Any Throwable: a container that is undeploying throws with the transaction unmarked and would commit it [WILDFLY.md 2]. */
-    private Attempt present(MessageListener listener, Message message, BooleanSupplier present) {
+    private Attempt present(MessageListener listener, Messages messages) {
+        Message message;
         try {
-            if (!present.getAsBoolean()) {
-                return Attempt.refused(new UnavailableException("the delivery was revoked or is stopping"));
-            }
+            message = messages.first();
         } catch (BrokerException e) {
             return Attempt.refused(e);
         }
+        if (message == null) {
+            return Attempt.refused(new UnavailableException("the delivery was revoked or is stopping"));
+        }
         try {
-            listener.onMessage(message);
+            while (message != null) {
+                listener.onMessage(message);
+                message = messages.hasRoom()
+                                && transactions.isActive()
+                                && !Thread.currentThread().isInterrupted()
+                        ? messages.next()
+                        : null;
+            }
             return Attempt.returned();
         } catch (Throwable e) {
             return Refusals.isRefusal(e, factory.getEndpointClass()) ? Attempt.refused(e) : Attempt.threw(e);

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.inbound;
 import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.xa.VpnAccess;
+import jakarta.resource.spi.InvalidPropertyException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 
 /** Makes each session's way to one bean. Immutable. */
@@ -15,12 +16,20 @@ final class BeanSessions {
 
     /** @throws NoSuchMethodException if the bean is no {@code MessageListener} */
     BeanSessions(MessageEndpointFactory factory, ActivationSettings settings, AdapterEnvironment environment)
-            throws NoSuchMethodException {
+            throws NoSuchMethodException, InvalidPropertyException {
         this.factory = factory;
         this.transacted = BeanEndpoint.isTransacted(factory);
         this.live = settings.flow().live().isPresent();
         this.settings = settings.delivery();
         this.environment = environment;
+        int messages = this.settings.maxMessagesPerTransaction();
+        if (messages > 1 && (live || !transacted)) {
+            throw new InvalidPropertyException("maxMessagesPerTransaction = '" + messages + "': "
+                    + (live
+                            ? "a live subscriber's messages cannot be retried"
+                            : "the bean has no container-managed transaction")
+                    + "; allowed: 1");
+        }
     }
 
     /** @param outcomes is told how each delivery ended */
@@ -28,7 +37,13 @@ final class BeanSessions {
         Settlement settlement = settlement(receiver, environment.engine().vpn(vpnName));
         BeanEndpoint endpoint = new BeanEndpoint(
                 factory, environment.transactions(), settings.transactionTimeout(), settlement.resource());
-        return new Presenter(receiver, endpoint, settlement, settings.allowList(), outcomes);
+        return new Presenter(
+                receiver,
+                endpoint,
+                settlement,
+                settings.allowList(),
+                BatchLimit.of(settings, environment.clock()),
+                outcomes);
     }
 
     private Settlement settlement(Receiver receiver, VpnAccess vpn) {

@@ -8,6 +8,8 @@ enum Ending {
     FAILED,
     /** Given back: it comes again, uncounted. */
     REFUSED,
+    /** Its batch failed. It is delivered again in its own transaction, uncounted. */
+    BATCH_FAILED,
     /** Prepared and undecided: the transaction manager's recovery will tell. */
     IN_DOUBT
 }

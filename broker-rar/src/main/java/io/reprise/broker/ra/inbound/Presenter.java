@@ -2,13 +2,18 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.jms.ClientMessageContext;
 import io.reprise.broker.ra.jms.DeserializationAllowList;
 import io.reprise.broker.ra.jms.message.InboundMessages;
+import jakarta.jms.Message;
 import jakarta.resource.spi.UnavailableException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** One session's deliveries: made a message, handed to the bean, settled. One thread at a time. */
 final class Presenter {
@@ -18,6 +23,7 @@ final class Presenter {
     private final BeanEndpoint endpoint;
     private final Settlement settlement;
     private final DeserializationAllowList allowList;
+    private final BatchLimit limit;
     private final Outcomes outcomes;
 
     /** Is told how each delivery ended, on its thread. */
@@ -30,11 +36,13 @@ final class Presenter {
             BeanEndpoint endpoint,
             Settlement settlement,
             DeserializationAllowList allowList,
+            BatchLimit limit,
             Outcomes outcomes) {
         this.receiver = receiver;
         this.endpoint = endpoint;
         this.settlement = settlement;
         this.allowList = allowList;
+        this.limit = limit;
         this.outcomes = outcomes;
     }
 
@@ -43,23 +51,23 @@ final class Presenter {
         endpoint.open();
     }
 
+    /** Runs one transaction, which begins with this delivery. */
     Ending present(Delivery delivery) {
         settlement.begin(delivery);
+        List<Delivery> deliveries = new ArrayList<>();
+        deliveries.add(delivery);
         Attempt attempt;
         try {
-            attempt = endpoint.deliver(
-                    InboundMessages.of(delivery, new ClientMessageContext(allowList)),
-                    () -> receiver.present(delivery.token()),
-                    settlement::voteRollback);
+            attempt = endpoint.deliver(new Batch(deliveries), settlement::voteRollback);
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "message " + delivery.msgId() + " could not be handed to the bean", e);
             attempt = Attempt.threw(e);
         }
-        if (attempt.failure() != null && !attempt.wasRefused()) {
+        if (deliveries.size() == 1 && attempt.failure() != null && !attempt.wasRefused()) {
             delivery.recordFailure(BeanFailures.describe(attempt.failure()));
         }
         Ending ending = settlement.end(delivery, attempt);
-        outcomes.ended(delivery, ending);
+        deliveries.forEach(each -> outcomes.ended(each, ending));
         return ending;
     }
 
@@ -71,5 +79,55 @@ final class Presenter {
     void close() {
         settlement.close();
         endpoint.close();
+    }
+
+    /** Extends a list of one delivery while the bean consumes it. */
+    private final class Batch implements BeanEndpoint.Messages {
+        private final List<Delivery> deliveries;
+        private final Message first;
+        private final long startMillis = limit.clock().millis();
+        private long bodyBytes;
+
+        Batch(List<Delivery> deliveries) {
+            this.deliveries = deliveries;
+            this.first = convert(deliveries.get(0));
+        }
+
+        @Override
+        public @Nullable Message first() {
+            long token = deliveries.get(0).token();
+            boolean presented = limit.allowsBatches() ? receiver.beginBatch(token) : receiver.present(token);
+            return presented ? first : null;
+        }
+
+        @Override
+        public boolean hasRoom() {
+            return !limit.isReached(deliveries.size(), bodyBytes, startMillis);
+        }
+
+        @Override
+        public @Nullable Message next() {
+            Delivery next;
+            try {
+                next = receiver.extendBatch(deliveries.get(deliveries.size() - 1));
+            } catch (BrokerException e) {
+                LOG.log(Level.DEBUG, "A batch ends early because the next message cannot be read", e);
+                return null;
+            }
+            if (next == null) {
+                return null;
+            }
+            deliveries.add(next);
+            settlement.add(next);
+            return convert(next);
+        }
+
+        private Message convert(Delivery delivery) {
+            bodyBytes += delivery.message().body().length;
+            ClientMessageContext context = new ClientMessageContext(allowList);
+            return limit.allowsBatches() && delivery.doubted()
+                    ? InboundMessages.redelivered(delivery, context)
+                    : InboundMessages.of(delivery, context);
+        }
     }
 }

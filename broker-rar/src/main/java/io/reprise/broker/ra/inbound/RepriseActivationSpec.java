@@ -119,6 +119,10 @@ public class RepriseActivationSpec extends OtherNames implements ActivationSpec 
         give("autoCreate", value);
     }
 
+    public void setMaxMessagesPerTransaction(String value) {
+        give("maxMessagesPerTransaction", value);
+    }
+
     public void setTransactionTimeout(String value) {
         give("transactionTimeout", value);
     }

@@ -4,7 +4,7 @@ import io.reprise.broker.model.delivery.Delivery;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
-/** How one session's deliveries are settled. One thread at a time; one delivery at a time. */
+/** How one session's deliveries are settled. One thread at a time; one transaction at a time. */
 interface Settlement {
     /** What the container enlists in a delivery's transaction, if it has one. */
     default @Nullable XAResource resource() {
@@ -13,6 +13,11 @@ interface Settlement {
 
     /** A delivery is about to be handed to the container. */
     default void begin(Delivery delivery) {}
+
+    /** Adds a delivery to the running transaction. {@link #end} settles it with the first. */
+    default void add(Delivery delivery) {
+        throw new IllegalStateException("A batch requires a transaction");
+    }
 
     /** The transaction of the delivery must not commit, whatever the container does. */
     default void voteRollback() {}

@@ -9,6 +9,9 @@ import io.reprise.broker.ra.xa.BranchParticipant;
 import io.reprise.broker.ra.xa.BranchState;
 import io.reprise.broker.ra.xa.VpnAccess;
 import io.reprise.broker.ra.xa.VpnXaResource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +24,7 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
     private final Receiver receiver;
     private final VpnXaResource resource;
     private final ContainerWait containerWait;
-    private @Nullable Delivery delivery;
+    private final List<Delivery> deliveries = new ArrayList<>();
     private @Nullable Branch branch;
     private boolean mustRollBack;
 
@@ -38,10 +41,18 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
 
     @Override
     public void begin(Delivery next) {
-        delivery = next;
+        deliveries.add(next);
         branch = null;
         mustRollBack = false;
         containerWait.begin();
+    }
+
+    @Override
+    public void add(Delivery next) {
+        deliveries.add(next);
+        Objects.requireNonNull(branch, "The container did not enlist the adapter")
+                .unit()
+                .acknowledge(next);
     }
 
     /** Also for what the container begins with this delivery later. */
@@ -56,12 +67,13 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
     @Override
     public Ending end(Delivery done, Attempt attempt) {
         BranchState outcome = branch == null ? BranchState.ROLLED_BACK : branch.conclude();
-        delivery = null;
+        List<Delivery> ended = List.copyOf(deliveries);
+        deliveries.clear();
         boolean uncounted = containerWait.end(attempt) || attempt.wasRefused();
         return switch (outcome) {
             case COMMITTED -> Ending.DONE;
             case PREPARED -> Ending.IN_DOUBT;
-            default -> giveBackOrRelease(done, uncounted);
+            default -> ended.size() > 1 ? failBatch(ended, uncounted) : giveBackOrRelease(done, uncounted);
         };
     }
 
@@ -70,11 +82,11 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
         if (branch == joined) {
             return;
         }
-        if (branch != null || delivery == null) {
+        if (branch != null || deliveries.isEmpty()) {
             throw new IllegalStateException("a delivery belongs to one transaction");
         }
         branch = joined;
-        joined.unit().acknowledge(delivery);
+        joined.unit().acknowledge(deliveries.get(0));
         if (mustRollBack) {
             joined.markRollbackOnly();
         }
@@ -89,6 +101,12 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
     @Override
     public void returned(Branch decided) {
         containerWait.rolledBack();
+    }
+
+    /** The engine counts none of these failures. */
+    private Ending failBatch(List<Delivery> batch, boolean refused) {
+        batch.forEach(member -> receiver.settle(member.token(), Outcome.FAIL));
+        return refused ? Ending.REFUSED : Ending.BATCH_FAILED;
     }
 
     private Ending giveBackOrRelease(Delivery done, boolean uncounted) {

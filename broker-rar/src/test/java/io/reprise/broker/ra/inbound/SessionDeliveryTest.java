@@ -29,6 +29,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -448,7 +449,12 @@ class SessionDeliveryTest {
             BeanEndpoint endpoint =
                     new BeanEndpoint(container, TestTransactions.server(), transactionTimeout, settling.resource());
             return new Presenter(
-                    receiver, endpoint, settling, DeserializationAllowList.EVERYTHING, (delivered, ending) -> {});
+                    receiver,
+                    endpoint,
+                    settling,
+                    DeserializationAllowList.EVERYTHING,
+                    new BatchLimit(1, 0, InstantSource.system()),
+                    (delivered, ending) -> {});
         };
         SessionDelivery made = new SessionDelivery(vpn.spi(), flow, presenting, works, () -> ended.add("ended"));
         delivery = made;

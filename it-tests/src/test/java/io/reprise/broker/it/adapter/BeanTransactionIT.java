@@ -2,6 +2,7 @@ package io.reprise.broker.it.adapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.it.adapter.probe.BatchShopBean;
 import io.reprise.broker.it.adapter.probe.Shop;
 import io.reprise.broker.it.adapter.probe.ShopBean;
 import io.reprise.broker.it.suite.RepriseClient;
@@ -33,7 +34,7 @@ class BeanTransactionIT {
 
     @Deployment(testable = false)
     static WebArchive archive() {
-        return application.archive(Shop.class, ShopBean.class);
+        return application.archive(Shop.class, ShopBean.class, BatchShopBean.class);
     }
 
     @BeforeAll
@@ -122,6 +123,23 @@ class BeanTransactionIT {
 
         awaitSentAndWritten(100);
         assertThat(lines()).hasSize(100).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void batchesWriteAndSendExactlyOnceAndInOrderDespiteFailures() throws SQLException {
+        client.awaitConsumers("it.batch", 1, PATIENCE);
+        client.changeQueue("it.batch", Map.of("egressEnabled", false));
+        List<String> names = IntStream.range(0, 40).mapToObj(i -> "m" + i).toList();
+        Map<String, String> failures = Map.of("m13", " throw=1", "m27", " rollback=1");
+        names.forEach(name -> client.sendToQueue("it.batch", name + " send=9 xa=9" + failures.getOrDefault(name, "")));
+
+        client.changeQueue("it.batch", Map.of("egressEnabled", true));
+
+        awaitSentAndWritten(names.size());
+        assertThat(lines()).isEqualTo(names);
+        assertThat(application.seen(line -> line.contains("#2")))
+                .containsExactly("shop m13 #2 again", "shop m27 #2 again");
+        assertThat(application.seen("transaction begins"::equals)).hasSizeLessThan(names.size());
     }
 
     /** As {@link #awaitSent}, and their rows: the branches of a transaction are committed one after the other. */

@@ -2,6 +2,7 @@ package io.reprise.broker.it.adapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.it.adapter.probe.BatchShopBean;
 import io.reprise.broker.it.adapter.probe.Shop;
 import io.reprise.broker.it.adapter.probe.ShopBean;
 import io.reprise.broker.it.suite.RepriseClient;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 class RecoveryIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final int MESSAGES = 300;
+    private static final int BATCHED = 15;
 
     private static RunningBroker broker;
 
@@ -27,7 +29,7 @@ class RecoveryIT {
         broker = RunningBroker.alone("recovery");
         broker.database().execute("CREATE TABLE shop (line VARCHAR(200))");
         broker.client().createQueue("it.sent", Map.of());
-        broker.application("shop").deploy(Shop.class, ShopBean.class);
+        broker.application("shop").deploy(Shop.class, ShopBean.class, BatchShopBean.class);
         broker.client().awaitConsumers("it.shop", 1, PATIENCE);
     }
 
@@ -38,15 +40,21 @@ class RecoveryIT {
 
     @Test
     void leavesNothingInDoubtAndDoesEachExactlyOnce() throws SQLException {
-        IntStream.range(0, MESSAGES)
-                .forEach(i -> broker.client().sendToQueue("it.shop", "m" + i + " send=9999 xa=9999"));
-        awaitLines(MESSAGES / 3);
-        broker.server().kill();
-        broker.server().start();
-        RepriseClient client = broker.client();
-        client.awaitReady(PATIENCE);
-        client.awaitDrained("it.shop", PATIENCE);
-        awaitSent(MESSAGES);
+        try (BeanCalls calls = BeanCalls.listen()) {
+            holdInMidBatch(calls);
+            IntStream.range(BATCHED, MESSAGES)
+                    .forEach(i -> broker.client().sendToQueue("it.shop", "m" + i + " send=9999 xa=9999"));
+            awaitLines(MESSAGES / 3);
+            broker.server().kill();
+            calls.cut();
+            calls.answer("held", "return");
+            broker.server().start();
+            RepriseClient client = broker.client();
+            client.awaitReady(PATIENCE);
+            client.awaitDrained("it.shop", PATIENCE);
+            awaitSent(MESSAGES);
+            assertThat(calls.heard("held")).containsExactly("#1", "#1 again");
+        }
 
         assertThat(lines()).hasSize(MESSAGES).doesNotHaveDuplicates();
         // The rows follow the log, at some distance on a busy machine.
@@ -54,6 +62,19 @@ class RecoveryIT {
                 .atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(broker.database().column("SELECT COUNT(*) FROM prepared_branch"))
                         .containsExactly("0"));
+    }
+
+    /** The limit is one delivery, so a counted crash would dead-letter the batch. */
+    private static void holdInMidBatch(BeanCalls calls) {
+        RepriseClient client = broker.client();
+        client.awaitConsumers("it.batch", 1, PATIENCE);
+        client.changeQueue("it.batch", Map.of("egressEnabled", false, "maxRedelivery", 1));
+        calls.hold("held");
+        IntStream.rangeClosed(1, BATCHED)
+                .forEach(i -> client.sendToQueue(
+                        "it.batch", (i == BATCHED ? calls.text("held") : "b" + i) + " send=9999 xa=9999"));
+        client.changeQueue("it.batch", Map.of("egressEnabled", true));
+        calls.awaitHeld("held");
     }
 
     private static void awaitLines(int count) {

@@ -16,13 +16,23 @@ public final class InboundMessages {
 
     /** The message of a delivery, read-only as received messages are [JMS 3.1 §3.10]. Its acknowledge() does nothing. */
     public static jakarta.jms.Message of(StoredMessage delivery, MessageContext context) {
+        return sealed(unsealed(delivery, context));
+    }
+
+    /** Like {@link #of}, with {@code JMSRedelivered} set even if no attempt was counted. */
+    public static jakarta.jms.Message redelivered(StoredMessage delivery, MessageContext context) {
         JmsMessage message = unsealed(delivery, context);
+        message.getFacade().setRedelivered(true);
+        return sealed(message);
+    }
+
+    private static JmsMessage sealed(JmsMessage message) {
         message.setReadOnlyBody(true);
         message.setReadOnlyProperties(true);
         return message;
     }
 
-    /** The same, not read-only yet. */
+    /** Like {@link #of}, but not read-only yet. */
     public static JmsMessage unsealed(StoredMessage delivery, MessageContext context) {
         Message stored = delivery.message();
         MessageHeaders headers = MessageHeaders.of(delivery, context);

@@ -1,0 +1,25 @@
+package io.reprise.broker.ra.inbound;
+
+import java.time.InstantSource;
+
+/** When a transaction takes no more messages. The time limit keeps a slow bean's batches from timing out; the size limit bounds the heap. */
+record BatchLimit(int maxMessages, long maxMillis, InstantSource clock) {
+    private static final long MAX_MILLIS = 1_000;
+    private static final long MAX_BYTES = 4 << 20;
+
+    static BatchLimit of(ActivationSettings.Delivery settings, InstantSource clock) {
+        long timeoutMillis = settings.transactionTimeout().toMillis();
+        return new BatchLimit(
+                settings.maxMessagesPerTransaction(),
+                timeoutMillis == 0 ? MAX_MILLIS : Math.min(MAX_MILLIS, timeoutMillis / 2),
+                clock);
+    }
+
+    boolean allowsBatches() {
+        return maxMessages > 1;
+    }
+
+    boolean isReached(int messages, long bodyBytes, long startMillis) {
+        return messages >= maxMessages || bodyBytes >= MAX_BYTES || clock.millis() - startMillis >= maxMillis;
+    }
+}
