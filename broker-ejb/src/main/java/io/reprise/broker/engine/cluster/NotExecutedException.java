@@ -10,4 +10,9 @@ public final class NotExecutedException extends BrokerException {
     public NotExecutedException(String message) {
         super(ErrorCode.VPN_STARTING, message);
     }
+
+    /** Whether an engine refuses work with this code when its ownership epoch ends. */
+    public static boolean isDeparture(ErrorCode code) {
+        return code == ErrorCode.VPN_DOWN || code == ErrorCode.VPN_STARTING || code == ErrorCode.STEPPED_DOWN;
+    }
 }

@@ -5,5 +5,7 @@ public enum ServiceId {
     SEND,
     DELIVERY,
     MANAGEMENT,
-    LIVE
+    LIVE,
+    PEER,
+    VPN
 }

@@ -238,6 +238,11 @@ public final class Intake {
         lane.forEach(operation -> operation.withdraw(outcome));
     }
 
+    /** Whether it refuses all further operations. */
+    public boolean isClosed() {
+        return closedWith != null;
+    }
+
     /** Whether it is closed and nothing is left to be served. */
     boolean isOver() {
         return closedWith != null && putBack.isEmpty() && settlements.isEmpty();

@@ -1,9 +1,12 @@
 package io.reprise.broker.engine.feature;
 
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +39,18 @@ public abstract class Feature<T> {
     /** Stops the background work. Calls still succeed. */
     public void stop() {
         host().retire(type, this);
+    }
+
+    /** Runs a business method that the container has intercepted: here on a single server, and at the VPN's owner in a cluster. */
+    protected Object atOwner(Method method, Object[] arguments, Callable<Object> here) throws Exception {
+        if (!host().isClustered()) {
+            return here.call();
+        }
+        try {
+            return type.getMethod(method.getName(), method.getParameterTypes()).invoke(host().router(type), arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getCause() instanceof Exception failure ? failure : e;
+        }
     }
 
     /** Starts the background work for one VPN, without blocking, and returns the actions that stop it. */

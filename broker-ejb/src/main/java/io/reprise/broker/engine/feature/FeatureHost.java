@@ -15,6 +15,7 @@ public final class FeatureHost {
     private final Function<String, LocalVpn> vpns;
     private final Map<Class<?>, Object> references = new ConcurrentHashMap<>();
     private final Map<Class<?>, Object> instances = new ConcurrentHashMap<>();
+    private final Map<Class<?>, Object> routers = new ConcurrentHashMap<>();
     private final List<Feature<?>> running = new ArrayList<>();
     private final List<VpnEpoch> epochs = new ArrayList<>();
 
@@ -41,7 +42,26 @@ public final class FeatureHost {
 
     /** Returns a singleton as other modules call it: through the container, while there is one. */
     public <T> T reference(Class<T> type) {
-        return find(references, type);
+        T reference = find(references, type);
+        return reference instanceof Feature<?> ? type.cast(routers.getOrDefault(type, reference)) : reference;
+    }
+
+    /** Sends the calls on a singleton's {@link #reference} to a router, which calls the {@link #instance} of each VPN's owner. */
+    public <T> void routeThrough(Class<T> type, T router) {
+        routers.put(type, router);
+    }
+
+    public boolean isClustered() {
+        return !routers.isEmpty();
+    }
+
+    <T> T router(Class<T> type) {
+        return find(routers, type);
+    }
+
+    /** Whether all three singletons have started. */
+    public boolean hasStarted() {
+        return instances.size() == 3;
     }
 
     /** Returns a singleton as a plain object, for calls within the engine. */

@@ -75,6 +75,14 @@ public final class DamagedVpn {
         }
     }
 
+    public VpnStore store() {
+        return store;
+    }
+
+    public boolean isReleased() {
+        return released.get();
+    }
+
     /** Gives up the ownership. */
     public void release() {
         if (released.compareAndSet(false, true)) {

@@ -16,6 +16,8 @@ import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.InvocationContext;
 
 /** The Replay singleton. It suspends the caller's transaction, and takes no lock because the committer orders all changes. */
 @Singleton(name = "Replay")
@@ -35,6 +37,11 @@ public class ReplayBean extends ReplayService {
     @PostConstruct
     void started() {
         start(FeatureHost.of(lifecycle), context.getBusinessObject(Replay.class));
+    }
+
+    @AroundInvoke
+    Object route(InvocationContext call) throws Exception {
+        return atOwner(call.getMethod(), call.getParameters(), call::proceed);
     }
 
     @PreDestroy

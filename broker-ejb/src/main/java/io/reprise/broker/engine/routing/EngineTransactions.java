@@ -54,14 +54,18 @@ public final class EngineTransactions implements Transactions {
                 all.heuristic().stream().filter(outcome -> wanted.test(outcome.xid())));
     }
 
-    private static TransactionView view(BranchState branch, VpnStore store) {
+    private TransactionView view(BranchState branch, VpnStore store) {
         try {
             Optional<LogEntry> entry = store.readHeads(branch.prepareCommitNo(), branch.prepareCommitNo()).stream()
                     .findFirst();
             return new TransactionView(
                     branch.branch(),
                     TransactionState.IN_DOUBT,
-                    entry.map(LogEntry::epoch).map(store::nodeOf).orElse(""),
+                    branch.branch()
+                            .transactionNode()
+                            .filter(node -> scope.host().isClustered())
+                            .or(() -> entry.map(LogEntry::epoch).map(store::nodeOf))
+                            .orElse(""),
                     entry.map(LogEntry::lastTime).orElse(0L),
                     branch.work().messages().size(),
                     branch.work().acknowledgements().size());

@@ -16,6 +16,8 @@ import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.InvocationContext;
 
 /** The Routing singleton. It suspends the caller's transaction, and takes no lock because the committer orders all changes. */
 @Singleton(name = "Routing")
@@ -35,6 +37,11 @@ public class RoutingBean extends RoutingService {
     @PostConstruct
     void started() {
         start(FeatureHost.of(lifecycle), context.getBusinessObject(Routing.class));
+    }
+
+    @AroundInvoke
+    Object route(InvocationContext call) throws Exception {
+        return atOwner(call.getMethod(), call.getParameters(), call::proceed);
     }
 
     @PreDestroy

@@ -1,6 +1,10 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.engine.cluster.ClusterMember;
+import io.reprise.broker.engine.cluster.Peers;
 import io.reprise.broker.engine.cluster.management.SingleNode;
+import io.reprise.broker.engine.cluster.route.ClusterRoutes;
+import io.reprise.broker.engine.cluster.route.RoutedBroker;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.duty.SteadyDuty;
 import io.reprise.broker.engine.endpoint.VpnConfig;
@@ -89,6 +93,8 @@ public final class EngineBroker implements Broker {
     private volatile @Nullable ScheduledFuture<?> bootDefinitions;
     private volatile @Nullable ScheduledFuture<?> vpnWatch;
     private volatile @Nullable ScheduledFuture<?> historyWatch;
+    private volatile @Nullable ClusterRoutes routes;
+    private volatile Broker forClients = this;
     private volatile @Nullable VpnCatalog database;
     private volatile String databaseDetail = NOT_TRIED;
 
@@ -172,6 +178,29 @@ public final class EngineBroker implements Broker {
         return broker;
     }
 
+    /** Starts a node of a cluster in the background. Its clients must use {@link #forClients}. */
+    public static EngineBroker openSoon(
+            Supplier<? extends VpnCatalog> connector,
+            EngineThreads threads,
+            EngineSettings settings,
+            InstantSource clock,
+            ClusterMember member) {
+        EngineBroker broker = new EngineBroker(connector, threads, settings, clock);
+        NodeEngine engine = new NodeEngine(broker, broker.vpns, broker.features);
+        ClusterRoutes routes = new ClusterRoutes(member, engine, settings, threads.committers(), clock);
+        engine.owners().join(routes);
+        broker.shared(Peers.class, routes::peers);
+        broker.routes = routes;
+        broker.forClients = new RoutedBroker(routes, broker.features);
+        broker.connectSoon(0);
+        return broker;
+    }
+
+    /** Returns the broker that serves every VPN. In a cluster, this object serves only those that this node owns. */
+    public Broker forClients() {
+        return forClients;
+    }
+
     /** The VPNs as definitions find and make them. */
     private final class KnownVpns implements EngineDefinitions.Vpns {
         @Override
@@ -251,8 +280,12 @@ public final class EngineBroker implements Broker {
     }
 
     private void connectSoon(long delayMillis) {
+        later(this::tryConnect, delayMillis);
+    }
+
+    private void later(Runnable step, long delayMillis) {
         try {
-            parts.threads().duties().schedule(this::tryConnect, delayMillis, TimeUnit.MILLISECONDS);
+            parts.threads().duties().schedule(step, delayMillis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             LOG.log(System.Logger.Level.WARNING, "not connecting: the server is stopping", e);
         }
@@ -272,6 +305,15 @@ public final class EngineBroker implements Broker {
                 LOG.log(System.Logger.Level.ERROR, "the database is unavailable, retrying: " + cause, e);
             }
             connectSoon(RETRY_MILLIS);
+            return;
+        }
+        joinAndOpen(others);
+    }
+
+    private void joinAndOpen(List<VpnLife> others) {
+        ClusterRoutes cluster = routes;
+        if (cluster != null && !cluster.tryJoin(connected()::identity)) {
+            later(() -> joinAndOpen(others), RETRY_MILLIS);
             return;
         }
         // The default VPN decides whether this broker serves the others.
@@ -312,26 +354,34 @@ public final class EngineBroker implements Broker {
 
     @Override
     public Routing routing() {
-        return features.reference(Routing.class);
+        return singleton(Routing.class);
     }
 
     @Override
     public Replay replay() {
-        return features.reference(Replay.class);
+        return singleton(Replay.class);
     }
 
     @Override
     public Redelivery redelivery() {
-        return features.reference(Redelivery.class);
+        return singleton(Redelivery.class);
     }
 
-    @Override
-    public void requireStarted(String vpnName) {
+    private <T> T singleton(Class<T> type) {
+        return routes == null ? features.reference(type) : features.instance(type);
+    }
+
+    void requireDefinitions() {
         BootDefinitions boot = definitionsFile;
         if (boot != null && database != null && boot.isPending()) {
 
             throw new BrokerException(ErrorCode.VPN_STARTING, "The definitions file has not been applied yet");
         }
+    }
+
+    @Override
+    public void requireStarted(String vpnName) {
+        requireDefinitions();
         VpnLife life = life(vpnName);
         life.tenure();
         if (!life.isReady()) {
@@ -448,7 +498,10 @@ public final class EngineBroker implements Broker {
         cancel(vpnWatch);
         cancel(historyWatch);
         cancel(bootDefinitions);
-        vpns.close(drain, STOP_LIMIT);
+        Optional<ClusterRoutes> cluster = Optional.ofNullable(routes);
+        cluster.ifPresent(ClusterRoutes::beginStop);
+        vpns.close(drain, () -> cluster.ifPresent(node -> node.closeLinks(STOP_LIMIT)), STOP_LIMIT);
+        cluster.ifPresent(ClusterRoutes::leave);
         shared(VpnEndListeners.class, VpnEndListeners::new).brokerStopped();
         VpnCatalog connected = database;
         if (connected != null) {

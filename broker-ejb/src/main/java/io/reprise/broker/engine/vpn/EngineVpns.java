@@ -279,8 +279,12 @@ final class EngineVpns {
                 .orElse("");
     }
 
-    /** Ends all of them together: no new presentations, running settlements get up to {@code drain}, committers up to {@code stop}. */
-    void close(Duration drain, Duration stop) {
+    /**
+     * Ends all of them together: no new presentations, running settlements get up to {@code drain}, committers up to {@code stop}.
+     *
+     * @param drained runs before the committers stop
+     */
+    void close(Duration drain, Runnable drained, Duration stop) {
         closed = true;
         List<VpnLife> all = new ArrayList<>();
         vpns.values().forEach(served -> {
@@ -289,6 +293,7 @@ final class EngineVpns {
         });
         all.forEach(VpnLife::beginDrain);
         within(drain, Duration.ZERO, all, VpnLife::drain);
+        drained.run();
         within(stop, LEAST_STOP, all, VpnLife::stop);
         ownership.close();
     }

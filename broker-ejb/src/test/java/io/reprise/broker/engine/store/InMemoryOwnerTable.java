@@ -15,6 +15,7 @@ public final class InMemoryOwnerTable implements OwnerTable {
     private final InMemoryVpnCatalog catalog;
     private final Map<InMemoryVpnStore, Claim> claims = new HashMap<>();
     private final Set<String> silenced = new HashSet<>();
+    private volatile boolean heartbeatsAssumed;
     private volatile Duration ownerSilence = Duration.ofSeconds(6);
 
     private static final class Claim {
@@ -48,6 +49,11 @@ public final class InMemoryOwnerTable implements OwnerTable {
         silenced.add(node);
     }
 
+    /** Shows a new heartbeat of every open store at every read, so that a slow machine causes no takeover. */
+    public void assumeHeartbeats() {
+        heartbeatsAssumed = true;
+    }
+
     /** Ends {@link #silence}. */
     public synchronized void resume(String node) {
         silenced.remove(node);
@@ -69,7 +75,7 @@ public final class InMemoryOwnerTable implements OwnerTable {
             return new OwnerRow(store.vpn(), 0, 0, "", "", false, 0, Instant.EPOCH);
         }
         if (!silenced.contains(claim.node)) {
-            claim.touch = store.heartbeats();
+            claim.touch = heartbeatsAssumed ? claim.touch + (store.isClosed() ? 0 : 1) : store.heartbeats();
             claim.released = store.isClosed();
         }
         return new OwnerRow(

@@ -130,6 +130,18 @@ public enum AlarmCode {
             "VPN",
             "The database lost commits while the broker ran, as when a lagging replica is promoted. The VPN recovers from the remaining data and takes a new origin.",
             "Resend what was published shortly before the failover, and expect repeated deliveries. The alarm clears after 24 hours or at a restart."),
+    OWNER_UNREACHABLE(
+            "VPN",
+            "The VPN's owner is alive, but this node cannot reach it and is not ready.",
+            "Check the network between the nodes and their cluster configuration. This node does not take over while the owner's heartbeat continues."),
+    COMMITS_LOST(
+            "VPN",
+            "A new owner opened the VPN below a commit that this node had seen, so the database has lost commits.",
+            "Check the database cluster's log. Resend what was published shortly before the failover, and expect repeated deliveries. The alarm clears after 24 hours or at a restart."),
+    BRANCH_ORPHANED(
+            "node",
+            "XA transactions are in doubt, and the node that began them is not in the cluster.",
+            "Start that node with its transaction log. If the log is lost, commit or roll back the branches listed under `transactions`."),
     /** Of a listener; shown in the default VPN. */
     LISTENER_DOWN(
             "listener",

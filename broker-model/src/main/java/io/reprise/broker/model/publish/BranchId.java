@@ -2,12 +2,17 @@ package io.reprise.broker.model.publish;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Optional;
 import javax.transaction.xa.Xid;
 
 /** A transaction branch's identifier by value, equal whoever made it: what any transaction manager's {@link Xid} is turned into. Immutable. */
 public final class BranchId implements Xid {
+    private static final int NARAYANA_FORMAT = 131077;
+    private static final int NARAYANA_UID_BYTES = 28;
+
     private final int formatId;
     private final byte[] globalTransactionId;
     private final byte[] branchQualifier;
@@ -50,6 +55,14 @@ public final class BranchId implements Xid {
                 "xid",
                 "'" + text + "'",
                 "a decimal format id, a hexadecimal global id and a hexadecimal qualifier, as in 131077:0a1b:01");
+    }
+
+    /** Returns the transaction node identifier that WildFly appends to the global id; empty for other transaction managers. */
+    public Optional<String> transactionNode() {
+        int length = globalTransactionId.length - NARAYANA_UID_BYTES;
+        return formatId == NARAYANA_FORMAT && length > 0
+                ? Optional.of(new String(globalTransactionId, NARAYANA_UID_BYTES, length, StandardCharsets.UTF_8))
+                : Optional.empty();
     }
 
     @Override

@@ -49,6 +49,15 @@ public interface Broker {
     List<String> vpnNames();
 
     /**
+     * Like {@link #vpnNames}, but includes a VPN that another node of the cluster has only just created. May block for the database.
+     *
+     * @throws io.reprise.broker.model.error.BrokerException if the database is needed and unavailable
+     */
+    default List<String> storedVpnNames() {
+        return vpnNames();
+    }
+
+    /**
      * The same VPN, for administrators.
      *
      * @throws io.reprise.broker.model.error.BrokerException if there is none of that name

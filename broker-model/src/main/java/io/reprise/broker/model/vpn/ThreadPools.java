@@ -4,11 +4,15 @@ import io.reprise.broker.model.logging.SafeLogger;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +47,20 @@ public final class ThreadPools implements AutoCloseable {
         pool.setRemoveOnCancelPolicy(true);
         pool.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         pool.prestartAllCoreThreads();
+        pools.add(pool);
+        return pool;
+    }
+
+    /** Starts a pool that grows while all its threads are busy. After {@link #close}, tasks run on the thread that submits them. */
+    public Executor startElastic(String name) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                0,
+                Integer.MAX_VALUE,
+                1,
+                TimeUnit.MINUTES,
+                new SynchronousQueue<>(),
+                work -> newThread(name, work),
+                (task, stopped) -> task.run());
         pools.add(pool);
         return pool;
     }

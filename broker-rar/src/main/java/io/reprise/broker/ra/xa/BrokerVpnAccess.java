@@ -24,7 +24,7 @@ public record BrokerVpnAccess(Supplier<Broker> broker, Supplier<BranchRegistry> 
 
     @Override
     public List<String> vpnNames() {
-        return broker.get().vpnNames();
+        return broker.get().storedVpnNames();
     }
 
     @Override

@@ -1,0 +1,34 @@
+package io.reprise.broker.engine.cluster;
+
+import io.reprise.broker.engine.owner.OwnerDirectory;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** What the cluster needs from this node's engine. Thread-safe; only {@link #discoverVpns} blocks. */
+public interface ClusterEngine {
+
+    /** Returns the engine without routing. */
+    Broker local();
+
+    /** Returns a connection to the local engine without checking access. Each of its calls does that. */
+    MessageVpn connection(Caller caller);
+
+    /** Returns null unless this node owns the VPN, and has opened it or found it damaged. */
+    @Nullable
+    OwnedEpoch owned(String vpnName);
+
+    OwnerDirectory owners();
+
+    /** Returns a test of whether the VPN has been deleted since; null if this node does not know the VPN. */
+    @Nullable
+    BooleanSupplier deletionOf(String vpnName);
+
+    /** Reads which VPNs exist from the database, or throws a {@code BrokerException}. */
+    void discoverVpns();
+
+    /** Throws {@code VPN_STARTING} while the definitions file is still to be applied. */
+    void requireDefinitions();
+}

@@ -1,0 +1,15 @@
+package io.reprise.broker.engine.cluster;
+
+/** An ownership epoch of a VPN on this node. Equal values denote the same epoch. Thread-safe, and never blocks. */
+public interface OwnedEpoch {
+    long epoch();
+
+    long openingCommitNo();
+
+    long lastCommitNo();
+
+    boolean hasPreparedBranches();
+
+    /** Whether the epoch has stopped taking work, which is final. */
+    boolean isEnding();
+}

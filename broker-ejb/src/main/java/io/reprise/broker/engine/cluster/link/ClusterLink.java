@@ -1,0 +1,285 @@
+package io.reprise.broker.engine.cluster.link;
+
+import io.reprise.broker.engine.cluster.Link;
+import io.reprise.broker.engine.cluster.LinkHandler;
+import io.reprise.broker.engine.cluster.LinkService;
+import io.reprise.broker.engine.cluster.OwnedEpoch;
+import io.reprise.broker.engine.cluster.ServiceId;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.message.WireWriter;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** One end of a link, from its greeting to its end. Thread-safe. The lock order is {@code receiving}, then this object. */
+public final class ClusterLink implements Link {
+    /** In place of a request's number: any request may have been read. */
+    static final long ANY_REQUEST = Long.MAX_VALUE;
+
+    private static final System.Logger LOG = SafeLogger.of(ClusterLink.class);
+    /** Longer than failure detection takes. It only catches faults that change no view. */
+    private static final int MAX_SILENT_SECONDS = 8;
+
+    private final Links links;
+    private final long id;
+    private final String member;
+    private final String vpnName;
+    private final @Nullable OwnedEpoch owned;
+    private final Outbox outbox;
+    private final SentRequests sent;
+    private final TakenRequests taken;
+    private final AtomicInteger silentSeconds = new AtomicInteger();
+    private final CompletableFuture<Boolean> settled = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> peerEnded = new CompletableFuture<>();
+    private volatile Map<ServiceId, LinkHandler> handlers = Map.of();
+    private volatile Terms terms = new Terms(new NodeIdentity("", "", ""), 0, 0);
+    private volatile boolean established;
+    private volatile @Nullable String endReason;
+    private volatile long seenCommitNo;
+
+    private final Object receiving = new Object();
+    private final Frame.Assembly assembly = new Frame.Assembly();
+    private long sequence;
+    private long lastRequestRead;
+
+    /** What the greeting established. */
+    public record Terms(NodeIdentity peer, long epoch, long openingCommitNo) {}
+
+    /** @param owned null except at the owner's end of a VPN's link */
+    ClusterLink(Links links, long id, String member, String vpnName, @Nullable OwnedEpoch owned) {
+        this.links = links;
+        this.id = id;
+        this.member = member;
+        this.vpnName = vpnName;
+        this.owned = owned;
+        this.outbox = new Outbox(id, links.workers(), this::transmit, () -> owned == null ? 0 : owned.lastCommitNo());
+        this.sent = new SentRequests(outbox);
+        this.taken = new TakenRequests(outbox, links.workers(), () -> links.isStopping() || isEpochEnding());
+    }
+
+    @Override
+    public String vpnName() {
+        return vpnName;
+    }
+
+    @Override
+    public long epoch() {
+        return terms.epoch();
+    }
+
+    @Override
+    public String peerNode() {
+        return terms.peer().node();
+    }
+
+    @Override
+    public boolean isOpen() {
+        return established && endReason == null;
+    }
+
+    @Override
+    public Executor workers() {
+        return links.workers();
+    }
+
+    public Terms terms() {
+        return terms;
+    }
+
+    /** Returns the transport address of the other end. */
+    public String member() {
+        return member;
+    }
+
+    /** Returns why the link ended or was refused; null until then. */
+    public @Nullable String endReason() {
+        return endReason;
+    }
+
+    /** Returns the highest commit number that the owner has reported. */
+    public long seenCommitNo() {
+        return seenCommitNo;
+    }
+
+    @Override
+    public <T> T handler(Class<T> type) {
+        for (LinkHandler handler : handlers.values()) {
+            if (type.isInstance(handler)) {
+                return type.cast(handler);
+            }
+        }
+        throw new IllegalStateException("The link has no " + type.getName());
+    }
+
+    @Override
+    public void send(ServiceId service, byte[] frame) {
+        outbox.add(new Frame(Frame.Kind.ONE_WAY, service, 0, frame));
+        outbox.flush();
+    }
+
+    @Override
+    public CompletableFuture<WireReader> request(ServiceId service, byte[] frame) {
+        CompletableFuture<WireReader> answer = sent.add(service, frame);
+        outbox.flush();
+        return answer;
+    }
+
+    @Override
+    public WireReader call(ServiceId service, byte[] frame) {
+        try {
+            return request(service, frame).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof BrokerException failure ? (BrokerException) failure.fillInStackTrace() : e;
+        }
+    }
+
+    private void transmit(byte[] packet) {
+        try {
+            links.transmit(member, packet);
+        } catch (RuntimeException e) {
+            abort("sending failed: " + e);
+        }
+    }
+
+    void greet(WireWriter packet) {
+        outbox.open(packet.toByteArray());
+    }
+
+    void establish(Terms agreed, List<LinkService> services, Function<LinkService, LinkHandler> factory) {
+        synchronized (receiving) {
+            if (endReason == null && !established) {
+                terms = agreed;
+                Map<ServiceId, LinkHandler> created = new EnumMap<>(ServiceId.class);
+                services.forEach(service -> created.put(service.id(), factory.apply(service)));
+                handlers = created;
+                established = true;
+            }
+        }
+    }
+
+    void received(WireReader packet) {
+        synchronized (receiving) {
+            if (endReason != null) {
+                return;
+            }
+            if (packet.readVarLong() != ++sequence) {
+                abort("packet " + sequence + " was lost");
+                return;
+            }
+            silentSeconds.set(0);
+            seenCommitNo = packet.readVarLong();
+            while (packet.hasMore() && endReason == null) {
+                Frame frame = assembly.read(packet);
+                if (frame != null) {
+                    dispatch(frame);
+                }
+            }
+        }
+    }
+
+    private void dispatch(Frame frame) {
+        LinkHandler handler = handlers.getOrDefault(frame.service(), LinkHandler.NONE);
+        switch (frame.kind()) {
+            case ONE_WAY -> handler.received(new WireReader(frame.body()));
+            case REQUEST -> {
+                lastRequestRead = frame.request();
+                taken.run(frame, handler);
+            }
+            case ANSWER, FAILURE, NOT_EXECUTED -> sent.answered(frame);
+        }
+    }
+
+    /** Counts calls rather than time, so that a pause of this process does not look like the other end's silence. */
+    void secondPassed() {
+        if (silentSeconds.incrementAndGet() > MAX_SILENT_SECONDS) {
+            abort("nothing was received for " + MAX_SILENT_SECONDS + " s");
+        } else {
+            outbox.keepAlive();
+        }
+    }
+
+    boolean isEpochEnding() {
+        return owned != null && owned.isEnding();
+    }
+
+    /** Refuses new requests, answers the running ones, and then ends the link. */
+    void retire(String reason) {
+        var unused = taken.close().thenRun(() -> end(reason));
+    }
+
+    @Override
+    public void end(String reason) {
+        close(reason, () -> ANY_REQUEST);
+    }
+
+    /** Ends the link without sending the queued frames. */
+    public void abort(String reason) {
+        endedByPeer(reason, ANY_REQUEST);
+    }
+
+    void endedByPeer(String reason, long lastRequestReadByPeer) {
+        close(reason, () -> Math.min(outbox.discard(), lastRequestReadByPeer));
+        peerEnded.complete(true);
+    }
+
+    private void close(String reason, LongSupplier lastRequestReached) {
+        String text = (vpnName.isEmpty() ? "The link" : "The link of VPN '" + vpnName + "'") + " with node '"
+                + peerNode() + "' ended: " + reason;
+        long reached;
+        synchronized (this) {
+            if (endReason != null) {
+                return;
+            }
+            endReason = reason;
+            sent.close(text);
+            reached = lastRequestReached.getAsLong();
+        }
+        workers().execute(() -> release(reason, text, reached));
+    }
+
+    private void release(String reason, String text, long lastRequestReached) {
+        synchronized (receiving) {
+            outbox.close(PacketType.end(id, reason, lastRequestRead));
+        }
+        LOG.log(established && !vpnName.isEmpty() ? System.Logger.Level.INFO : System.Logger.Level.DEBUG, text);
+        sent.failAll(lastRequestReached, text);
+        forEachHandler(handler -> handler.ended(text));
+        var unused = taken.close()
+                .thenRunAsync(
+                        () -> {
+                            forEachHandler(LinkHandler::settled);
+                            settled.complete(true);
+                        },
+                        workers());
+    }
+
+    private void forEachHandler(Consumer<LinkHandler> step) {
+        for (LinkHandler handler : handlers.values()) {
+            try {
+                step.accept(handler);
+            } catch (RuntimeException e) {
+                LOG.log(System.Logger.Level.ERROR, "Cannot release the state of a link", e);
+            }
+        }
+    }
+
+    /** Completes when the link has ended and none of its operations is still running. */
+    CompletableFuture<Boolean> settled() {
+        return settled;
+    }
+
+    /** Completes when the other end has confirmed the end, or is given up. */
+    CompletableFuture<Boolean> peerEnded() {
+        return peerEnded;
+    }
+}

@@ -1,0 +1,184 @@
+package io.reprise.broker.engine.cluster.link;
+
+import io.reprise.broker.engine.cluster.ClusterEngine;
+import io.reprise.broker.engine.cluster.Link;
+import io.reprise.broker.engine.cluster.NotExecutedException;
+import io.reprise.broker.engine.cluster.OwnedEpoch;
+import io.reprise.broker.engine.owner.Owner;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Follows the owner of one VPN, and keeps a link to it while it is another node. Thread-safe. */
+public final class OwnerRoute {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+
+    private final String vpnName;
+    private final ClusterEngine engine;
+    private final Links links;
+    private final Duration timeout;
+    private final Supplier<@Nullable BrokerException> obstacle;
+    private final SeenCommits commits = new SeenCommits();
+    private volatile @Nullable ClusterLink link;
+    private volatile String problem = "no node owns it";
+    private volatile boolean reached;
+    private volatile long reachedNanos = System.nanoTime();
+    private @Nullable OwnedEpoch lastOwned;
+
+    /** @param obstacle returns why waiting for an owner is pointless, or null */
+    public OwnerRoute(
+            String vpnName,
+            ClusterEngine engine,
+            Links links,
+            Duration timeout,
+            Supplier<@Nullable BrokerException> obstacle) {
+        this.vpnName = vpnName;
+        this.engine = engine;
+        this.links = links;
+        this.timeout = timeout;
+        this.obstacle = obstacle;
+    }
+
+    public String vpnName() {
+        return vpnName;
+    }
+
+    /** Returns how long a call waits for an owner. */
+    public Duration timeout() {
+        return timeout;
+    }
+
+    public SeenCommits commits() {
+        return commits;
+    }
+
+    /** Returns null while no owner can be reached. Never blocks. */
+    public @Nullable Target target() {
+        ClusterLink current = link;
+        OwnedEpoch owned = engine.owned(vpnName);
+        if (current != null && current.isOpen() && (owned == null || owned.epoch() < current.epoch())) {
+            return new Target.Remote(current);
+        }
+        return owned == null || owned.isEnding() ? null : new Target.Local(owned);
+    }
+
+    /** Implements {@link io.reprise.broker.engine.cluster.Routes#call}. */
+    public <T extends @Nullable Object> T call(Supplier<T> local, Function<Link, T> remote) {
+        long startNanos = System.nanoTime();
+        while (true) {
+            Target target = target();
+            try {
+                if (target != null) {
+                    return target instanceof Target.Remote owner ? remote.apply(owner.link()) : local.get();
+                }
+            } catch (BrokerException e) {
+                if (!(e instanceof NotExecutedException) && !departed(target, e.code())) {
+                    throw e;
+                }
+            }
+            BrokerException refusal = refusalSince(startNanos);
+            if (refusal != null) {
+                throw refusal;
+            }
+            pause();
+        }
+    }
+
+    /** Whether a local refusal only means that the ownership epoch has ended. */
+    public static boolean departed(@Nullable Target target, ErrorCode code) {
+        return target instanceof Target.Local own
+                && NotExecutedException.isDeparture(code)
+                && own.epoch().isEnding();
+    }
+
+    private static void pause() {
+        boolean interrupted = Thread.interrupted();
+        LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns why a call that began at that {@link System#nanoTime} must stop waiting for an owner, or null. */
+    public @Nullable BrokerException refusalSince(long startNanos) {
+        return obstacle.get() != null || System.nanoTime() - startNanos >= timeout.toNanos() ? unavailable() : null;
+    }
+
+    /** Explains why there is no target. */
+    public BrokerException unavailable() {
+        return Objects.requireNonNullElseGet(
+                obstacle.get(),
+                () -> new BrokerException(
+                        ErrorCode.VPN_STARTING, "VPN '" + vpnName + "' is not available: " + problem));
+    }
+
+    /** Returns the time since an owner was last reachable, or since this route was created. */
+    public Duration outage() {
+        return Duration.ofNanos(System.nanoTime() - reachedNanos);
+    }
+
+    /** Whether an owner is reachable, or was so recently that calls should wait for its successor. */
+    public boolean expectsOwner() {
+        return target() != null || (reached && refusalSince(reachedNanos) == null);
+    }
+
+    /** Ends a link to a former owner and greets the current one. Never blocks. */
+    public synchronized void maintain(String ownAddress) {
+        recordCommits();
+        Owner owner = engine.owners().owner(vpnName).orElse(null);
+        ClusterLink current = link;
+        if (current != null && owner != null && isOutdated(current, owner)) {
+            current.abort("node '" + owner.node() + "' has opened epoch " + owner.epoch());
+        }
+        if (current == null || current.endReason() != null) {
+            link = greet(owner, ownAddress, current);
+        }
+        if (target() != null) {
+            reachedNanos = System.nanoTime();
+            reached = true;
+        }
+    }
+
+    private static boolean isOutdated(ClusterLink current, Owner owner) {
+        return current.isOpen()
+                ? owner.epoch() > current.epoch()
+                : !owner.address().equals(current.member());
+    }
+
+    private @Nullable ClusterLink greet(@Nullable Owner owner, String ownAddress, @Nullable ClusterLink previous) {
+        if (owner == null || owner.released()) {
+            problem = "no node owns it";
+        } else if (owner.address().equals(ownAddress)) {
+            problem = "this node is opening it";
+        } else if (!links.members().contains(owner.address())) {
+            problem = "its owner '" + owner.node() + "' is not in this node's cluster view";
+        } else {
+            problem = "there is no link to its owner '" + owner.node() + "'"
+                    + (previous == null ? " yet" : ": " + previous.endReason());
+            return links.open(owner.address(), vpnName);
+        }
+        return null;
+    }
+
+    /** The earlier epoch comes first, so that its last commit number is compared with the later one's opening. */
+    private void recordCommits() {
+        record(lastOwned);
+        ClusterLink current = link;
+        if (current != null && current.epoch() > 0) {
+            commits.saw(current.epoch(), current.terms().openingCommitNo(), current.seenCommitNo());
+        }
+        lastOwned = engine.owned(vpnName);
+        record(lastOwned);
+    }
+
+    private void record(@Nullable OwnedEpoch owned) {
+        if (owned != null) {
+            commits.saw(owned.epoch(), owned.openingCommitNo(), owned.lastCommitNo());
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** The link protocol: greetings, packets, requests and the end of a link. */
+@NullMarked
+package io.reprise.broker.engine.cluster.link;
+
+import org.jspecify.annotations.NullMarked;

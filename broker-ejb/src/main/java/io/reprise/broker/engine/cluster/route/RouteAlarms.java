@@ -1,0 +1,118 @@
+package io.reprise.broker.engine.cluster.route;
+
+import io.reprise.broker.engine.cluster.ClusterEngine;
+import io.reprise.broker.engine.cluster.Peers;
+import io.reprise.broker.engine.cluster.link.OwnerRoute;
+import io.reprise.broker.engine.cluster.link.Target;
+import io.reprise.broker.engine.owner.Owner;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.management.Alarms;
+import io.reprise.broker.model.management.TransactionState;
+import io.reprise.broker.model.management.TransactionView;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.work.SerialWork;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import javax.transaction.xa.Xid;
+
+/** Raises and clears the cluster's alarms for one VPN. */
+final class RouteAlarms {
+    /** Long enough for a greeting. */
+    private static final Duration UNREACHABLE_AFTER = Duration.ofSeconds(1);
+
+    private static final Duration LOSS_SHOWN = Duration.ofHours(24);
+    private static final System.Logger LOG = SafeLogger.of(RouteAlarms.class);
+
+    private final OwnerRoute route;
+    private final ClusterEngine engine;
+    private final Peers peers;
+    private final InstantSource clock;
+    private final Alarms alarms;
+    private final SerialWork branchCheck;
+    private Instant lostAt = Instant.MIN;
+
+    RouteAlarms(OwnerRoute route, ClusterEngine engine, Peers peers, InstantSource clock, Executor workers) {
+        this.route = route;
+        this.engine = engine;
+        this.peers = peers;
+        this.clock = clock;
+        this.alarms = engine.local().shared(Alarms.class, Alarms::new);
+        this.branchCheck = new SerialWork(workers, this::checkBranches);
+    }
+
+    /** Never blocks. One thread at a time. */
+    void check() {
+        boolean unreachable = route.target() == null
+                && route.outage().compareTo(UNREACHABLE_AFTER) > 0
+                && engine.owners()
+                        .owner(route.vpnName())
+                        .filter(this::isAliveButUnlinked)
+                        .isPresent();
+        set(
+                AlarmCode.OWNER_UNREACHABLE,
+                unreachable ? Map.of("", String.valueOf(route.unavailable().getMessage())) : Map.of());
+        route.commits().takeLoss().ifPresent(loss -> {
+            lostAt = clock.instant();
+            set(AlarmCode.COMMITS_LOST, Map.of("", loss));
+        });
+        if (lostAt.isBefore(clock.instant().minus(LOSS_SHOWN))) {
+            set(AlarmCode.COMMITS_LOST, Map.of());
+        }
+        if (route.target() instanceof Target.Local own && own.epoch().hasPreparedBranches()) {
+            branchCheck.signal();
+        } else {
+            set(AlarmCode.BRANCH_ORPHANED, Map.of());
+        }
+    }
+
+    /** An owner that is linked as a peer is merely still recovering the VPN. */
+    private boolean isAliveButUnlinked(Owner owner) {
+        return owner.heartbeatSeen()
+                && !owner.released()
+                && peers.members().stream().noneMatch(peer -> peer.address().equals(owner.address()));
+    }
+
+    private void checkBranches() {
+        List<String> present =
+                peers.members().stream().map(Peers.Peer::transactionNodeId).toList();
+        Predicate<Xid> orphaned = xid -> BranchId.of(xid)
+                .transactionNode()
+                .filter(node -> !present.contains(node))
+                .isPresent();
+        try {
+            // The ages come from the database, so they are read only if needed.
+            boolean any = engine.local().vpn(route.vpnName()).preparedBranches().stream()
+                    .anyMatch(orphaned);
+            set(AlarmCode.BRANCH_ORPHANED, any ? describeByNode(orphaned) : Map.of());
+        } catch (BrokerException e) {
+            LOG.log(
+                    System.Logger.Level.DEBUG,
+                    "Cannot check the prepared branches of VPN '" + route.vpnName() + "'",
+                    e);
+        }
+    }
+
+    private Map<String, String> describeByNode(Predicate<Xid> orphaned) {
+        return engine.local().administration(route.vpnName()).transactions().list().stream()
+                .filter(branch -> branch.state() == TransactionState.IN_DOUBT && orphaned.test(branch.xid()))
+                .collect(Collectors.groupingBy(
+                        TransactionView::node,
+                        Collectors.collectingAndThen(
+                                Collectors.summarizingLong(TransactionView::preparedTimeMillis),
+                                times -> "branches in doubt: " + times.getCount() + "; the oldest was prepared "
+                                        + Duration.ofMillis(clock.millis() - times.getMin())
+                                                .toSeconds() + " s ago")));
+    }
+
+    private void set(AlarmCode code, Map<String, String> details) {
+        alarms.set(code, route.vpnName(), details, clock.instant());
+    }
+}

@@ -1,0 +1,51 @@
+package io.reprise.broker.engine.cluster.route;
+
+import io.reprise.broker.engine.cluster.delivery.RoutedConsumers;
+import io.reprise.broker.model.delivery.DurableSubscription;
+import io.reprise.broker.model.delivery.TemporaryEndpoint;
+import io.reprise.broker.model.delivery.TemporaryRequest;
+import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.Routing;
+import java.util.Set;
+
+/** Calls the Routing singleton of each VPN's owner. */
+record RoutedRouting(ClusterRoutes routes) implements Routing {
+    @Override
+    public RoutedVpn connect(Caller caller) {
+        ClusterVpn vpn = routes.vpn(caller.vpnName());
+        RoutedVpn connection =
+                new RoutedVpn(routes, vpn, caller, null, routes.engine().connection(caller));
+        // Without an owner the rules are unknown, as during recovery. Every later call checks them again.
+        if (caller.client() != null && vpn.route().expectsOwner()) {
+            connection.call(new VpnCall.Connect());
+        }
+        return connection;
+    }
+
+    @Override
+    public VpnEndpoints endpoints(Caller caller) {
+        return routes.management(caller.vpnName()).endpoints(caller);
+    }
+
+    @Override
+    public void subscribe(Caller caller, DurableSubscription subscription) {
+        routes.management(caller.vpnName()).subscribe(caller, subscription);
+    }
+
+    @Override
+    public void unsubscribe(Caller caller, String endpointName) {
+        routes.management(caller.vpnName()).unsubscribe(caller, endpointName);
+    }
+
+    @Override
+    public TemporaryEndpoint createTemporary(Caller caller, TemporaryRequest request) {
+        return new RoutedConsumers(routes).createTemporary(caller, request);
+    }
+
+    @Override
+    public void setSubscriptions(Caller caller, String queueName, Set<TopicFilter> filters) {
+        routes.management(caller.vpnName()).setSubscriptions(caller, queueName, filters);
+    }
+}

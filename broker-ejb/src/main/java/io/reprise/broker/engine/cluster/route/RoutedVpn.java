@@ -1,0 +1,166 @@
+package io.reprise.broker.engine.cluster.route;
+
+import io.reprise.broker.engine.cluster.LinkedDelivery;
+import io.reprise.broker.engine.cluster.delivery.RoutedConnection;
+import io.reprise.broker.engine.cluster.delivery.RoutedConsumers;
+import io.reprise.broker.engine.cluster.live.RoutedLive;
+import io.reprise.broker.engine.cluster.management.RoutedManagement;
+import io.reprise.broker.engine.cluster.send.SendRequest;
+import io.reprise.broker.engine.cluster.send.Step;
+import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.consumer.RemoteConnection;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Browse;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.delivery.TemporaryEndpoint;
+import io.reprise.broker.model.delivery.TemporaryRequest;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.live.LiveSubjects;
+import io.reprise.broker.model.management.EndpointAdministration;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import javax.transaction.xa.Xid;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A caller's connection to a VPN, which follows the VPN from owner to owner. Thread-safe.
+ *
+ * @param local the same connection to this node's engine
+ */
+record RoutedVpn(
+        ClusterRoutes routes,
+        ClusterVpn vpn,
+        Caller caller,
+        @Nullable String clientName,
+        MessageVpn local) implements MessageVpn {
+    @Override
+    public String name() {
+        return caller.vpnName();
+    }
+
+    @Override
+    public MessageVpn named(String name) {
+        return new RoutedVpn(routes, vpn, caller, name, local.named(name));
+    }
+
+    @Override
+    public CommitOutcome commit(WorkUnit unit) {
+        return submit(unit).await();
+    }
+
+    @Override
+    public PendingOutcome submit(WorkUnit unit) {
+        return vpn.sends().submit(new SendRequest(Step.COMMIT, caller, clientName, null, unit), local);
+    }
+
+    @Override
+    public PendingOutcome fail(Delivery delivery) {
+        return delivery instanceof LinkedDelivery linked ? linked.fail() : local.fail(delivery);
+    }
+
+    @Override
+    public PendingOutcome reject(Delivery delivery) {
+        return delivery instanceof LinkedDelivery linked ? linked.reject() : local.reject(delivery);
+    }
+
+    @Override
+    public CommitOutcome prepare(Xid xid, WorkUnit unit) {
+        return run(Step.PREPARE, xid, unit);
+    }
+
+    @Override
+    public CommitOutcome commitPrepared(Xid xid) {
+        return run(Step.COMMIT_PREPARED, xid, new WorkUnit());
+    }
+
+    @Override
+    public CommitOutcome rollbackPrepared(Xid xid) {
+        return run(Step.ROLLBACK_PREPARED, xid, new WorkUnit());
+    }
+
+    @Override
+    public CommitOutcome forgetHeuristic(Xid xid) {
+        return run(Step.FORGET, xid, new WorkUnit());
+    }
+
+    private CommitOutcome run(Step step, Xid xid, WorkUnit unit) {
+        return vpn.branches().run(new SendRequest(step, caller, clientName, BranchId.of(xid), unit), local);
+    }
+
+    /** Does not wait during a long outage, because the transaction manager scans all its resources on one thread. */
+    @Override
+    public List<Xid> preparedBranches() {
+        if (!vpn.route().expectsOwner()) {
+            throw vpn.route().unavailable();
+        }
+        return VpnCall.Recover.BRANCHES.read(call(new VpnCall.Recover()));
+    }
+
+    @Override
+    public Message requirePublish(Message message) {
+        ClientIdentity client = caller.client();
+        if (client == null) {
+            return message;
+        }
+        return vpn.route().call(() -> local.requirePublish(message), link -> {
+            VpnCalls.send(
+                    link, caller, new VpnCall.RequirePublish(message.topic().text()));
+            return message.of(client.username());
+        });
+    }
+
+    @Override
+    public void requirePermission(EndpointKind kind, String endpointName, Permission wanted) {
+        call(new VpnCall.RequirePermission(kind, endpointName, wanted));
+    }
+
+    WireReader call(VpnCall call) {
+        return new VpnCalls(routes.engine()).call(vpn.route(), caller, call);
+    }
+
+    @Override
+    public Predicate<Message> selector(String selector) {
+        return local.selector(selector);
+    }
+
+    @Override
+    public Flow bind(BindRequest request) {
+        return new RoutedConsumers(routes).bind(caller, request);
+    }
+
+    @Override
+    public RemoteConnection openRemoteConnection(Executor executor) {
+        return new RoutedConnection(this, executor);
+    }
+
+    @Override
+    public TemporaryEndpoint createTemporary(TemporaryRequest request) {
+        return new RoutedConsumers(routes).createTemporary(caller, request);
+    }
+
+    @Override
+    public Browse browse(EndpointKind kind, String endpointName, String selector) {
+        return new RoutedConsumers(routes).browse(caller, kind, endpointName, selector);
+    }
+
+    @Override
+    public EndpointAdministration endpoints() {
+        return RoutedManagement.of(routes, name()).endpoints(caller);
+    }
+
+    @Override
+    public LiveSubjects live() {
+        return new RoutedLive(routes, caller, clientName);
+    }
+}

@@ -1,0 +1,61 @@
+package io.reprise.broker.engine.cluster.route;
+
+import io.reprise.broker.engine.cluster.CallerCodec;
+import io.reprise.broker.engine.cluster.ClusterEngine;
+import io.reprise.broker.engine.cluster.Link;
+import io.reprise.broker.engine.cluster.LinkHandler;
+import io.reprise.broker.engine.cluster.LinkService;
+import io.reprise.broker.engine.cluster.NotExecutedException;
+import io.reprise.broker.engine.cluster.Reply;
+import io.reprise.broker.engine.cluster.ServiceId;
+import io.reprise.broker.engine.cluster.codec.ValueCodec;
+import io.reprise.broker.engine.cluster.link.OwnerRoute;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
+
+/** Carries {@link VpnCall}s to the owner. */
+record VpnCalls(ClusterEngine engine) implements LinkService {
+    private static final ValueCodec<VpnCall> CALLS = ValueCodec.of(VpnCall.class);
+
+    WireReader call(OwnerRoute route, Caller caller, VpnCall call) {
+        return route.call(() -> new WireReader(call.run(engine, caller)), link -> send(link, caller, call));
+    }
+
+    static WireReader send(Link link, Caller caller, VpnCall call) {
+        try {
+            return link.call(
+                    ServiceId.VPN,
+                    CALLS.write(CallerCodec.write(new WireWriter(96), caller), call)
+                            .toByteArray());
+        } catch (BrokerException e) {
+            // Only a deletion changes anything. The other calls can be repeated.
+            boolean repeatable = e.code() == ErrorCode.OUTCOME_UNKNOWN && !(call instanceof VpnCall.Delete);
+            throw repeatable ? new NotExecutedException(String.valueOf(e.getMessage())) : e;
+        }
+    }
+
+    @Override
+    public ServiceId id() {
+        return ServiceId.VPN;
+    }
+
+    @Override
+    public LinkHandler atOwner(Link link, Broker local) {
+        return new LinkHandler() {
+            @Override
+            public void requested(WireReader frame, Reply reply) {
+                Caller caller = CallerCodec.read(frame, link);
+                VpnCall call = CALLS.read(frame);
+                if (call instanceof VpnCall.Delete || call instanceof VpnCall.Recover) {
+                    reply.answerFromWorker(() -> call.run(engine, caller));
+                } else {
+                    reply.answer(call.run(engine, caller));
+                }
+            }
+        };
+    }
+}

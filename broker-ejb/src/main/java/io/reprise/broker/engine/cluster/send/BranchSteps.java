@@ -1,0 +1,63 @@
+package io.reprise.broker.engine.cluster.send;
+
+import io.reprise.broker.engine.cluster.link.OwnerRoute;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.CommitOutcome.Rejected;
+import io.reprise.broker.model.publish.CommitOutcome.Stored;
+import io.reprise.broker.model.publish.CommitOutcome.Unknown;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Sends the XA steps of one VPN. A decision whose outcome is unknown is repeated at the next owner, so that a failover does not leave
+ * the branch in doubt until the transaction manager's next recovery scan. Thread-safe.
+ */
+public final class BranchSteps {
+    private static final int MAX_ATTEMPTS = 3;
+
+    private final OwnerRoute route;
+    private final SendQueue sends;
+    private final Set<BranchId> preparedHere = ConcurrentHashMap.newKeySet();
+
+    public BranchSteps(OwnerRoute route, SendQueue sends) {
+        this.route = route;
+        this.sends = sends;
+    }
+
+    /** Blocks until the step's outcome. */
+    public CommitOutcome run(SendRequest request, MessageVpn local) {
+        BranchId branch = Objects.requireNonNull(request.branch());
+        if (request.step() != Step.PREPARE) {
+            return decide(request, local, preparedHere.remove(branch));
+        }
+        CommitOutcome outcome = sends.submit(request, local).await();
+        if (outcome instanceof Stored) {
+            preparedHere.add(branch);
+        }
+        return outcome;
+    }
+
+    private CommitOutcome decide(SendRequest request, MessageVpn local, boolean knownPrepared) {
+        long startNanos = System.nanoTime();
+        CommitOutcome outcome = sends.submit(request, local).await();
+        for (int attempt = 1;
+                outcome instanceof Unknown && attempt < MAX_ATTEMPTS && route.refusalSince(startNanos) == null;
+                attempt++) {
+            CommitOutcome repeated = sends.submit(request, local).await();
+            if (repeated instanceof Rejected rejected) {
+                return switch (rejected.code()) {
+                    // Recovery tries every VPN, so a missing branch proves the first attempt only if the branch was in
+                    // this one.
+                    case XA_UNKNOWN_BRANCH -> knownPrepared ? new Stored(0, 0) : rejected;
+                    case XA_HEURISTIC_COMMIT, XA_HEURISTIC_ROLLBACK -> rejected;
+                    default -> outcome;
+                };
+            }
+            outcome = repeated;
+        }
+        return outcome;
+    }
+}

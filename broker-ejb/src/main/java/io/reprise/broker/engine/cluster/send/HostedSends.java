@@ -1,0 +1,120 @@
+package io.reprise.broker.engine.cluster.send;
+
+import io.reprise.broker.engine.cluster.Link;
+import io.reprise.broker.engine.cluster.LinkHandler;
+import io.reprise.broker.engine.cluster.LinkedDelivery;
+import io.reprise.broker.engine.cluster.NotExecutedException;
+import io.reprise.broker.engine.cluster.OwnedEpoch;
+import io.reprise.broker.engine.cluster.Reply;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.CommitOutcome.Rejected;
+import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.work.SerialWork;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * The owner's end of the send service. Requests with messages start in order on a worker, because they may wait for
+ * an upload or for room. Settlements never wait behind them [LOG.md L5].
+ */
+final class HostedSends implements LinkHandler {
+    private final SendService service;
+    private final Link link;
+    private final OwnedEpoch epoch;
+    private final Queue<Taken> ordered = new ConcurrentLinkedQueue<>();
+    private final SerialWork work;
+
+    private record Taken(SendRequest request, List<Long> handles, Reply reply, long arrivedNanos) {}
+
+    HostedSends(SendService service, Link link, OwnedEpoch epoch) {
+        this.service = service;
+        this.link = link;
+        this.epoch = epoch;
+        this.work = new SerialWork(link.workers(), this::startOrdered);
+    }
+
+    @Override
+    public void requested(WireReader frame, Reply reply) {
+        List<Long> handles = new ArrayList<>(1);
+        SendRequest request = SendRequest.read(frame, link, handle -> {
+            handles.add(handle);
+            return delivery(handle);
+        });
+        Taken taken = new Taken(request, handles, reply, System.nanoTime());
+        if (request.unit().publishes().isEmpty()) {
+            start(taken);
+        } else {
+            ordered.add(taken);
+            work.signal();
+        }
+    }
+
+    private Delivery delivery(long handle) {
+        Delivery delivery = link.handler(LinkedDelivery.Table.class).find(handle);
+        if (delivery == null) {
+            throw new BrokerException(
+                    ErrorCode.DELIVERY_LOST, "Nothing was committed: a message has gone back to its endpoint");
+        }
+        return delivery;
+    }
+
+    private void startOrdered() {
+        for (Taken next = ordered.poll(); next != null; next = ordered.poll()) {
+            if (System.nanoTime() - next.arrivedNanos() < service.timeout().toNanos()) {
+                start(next);
+            } else {
+                answer(
+                        next,
+                        new Rejected(
+                                ErrorCode.BACK_PRESSURE,
+                                "not stored: still queued after publishTimeout, "
+                                        + service.timeout().toMillis() + " ms"));
+            }
+        }
+    }
+
+    private void start(Taken taken) {
+        if (taken.request().step() == Step.COMMIT) {
+            run(taken);
+        } else {
+            link.workers().execute(() -> run(taken));
+        }
+    }
+
+    private void run(Taken taken) {
+        SendRequest request = taken.request();
+        try {
+            if (epoch.isEnding() || !link.isOpen()) {
+                throw new NotExecutedException("The link to the owner of VPN '" + link.vpnName() + "' is ending");
+            }
+            MessageVpn vpn = service.engine().connection(request.caller());
+            request.run(request.clientName() == null ? vpn : vpn.named(request.clientName()))
+                    .whenSettled(Runnable::run, outcome -> answer(taken, outcome));
+        } catch (RuntimeException e) {
+            taken.reply().fail(e);
+        }
+    }
+
+    /** Usually runs on the committer's thread, so it only queues the answer. */
+    private void answer(Taken taken, CommitOutcome outcome) {
+        try {
+            taken.handles()
+                    .forEach(handle -> link.handler(LinkedDelivery.Table.class).acknowledged(handle, outcome));
+            if (outcome instanceof Rejected rejected
+                    && NotExecutedException.isDeparture(rejected.code())
+                    && epoch.isEnding()) {
+                taken.reply().fail(new NotExecutedException(rejected.text()));
+            } else {
+                taken.reply().answer(OutcomeCodec.encode(outcome));
+            }
+        } catch (RuntimeException e) {
+            taken.reply().fail(new IllegalStateException("Cannot report " + outcome, e));
+        }
+    }
+}

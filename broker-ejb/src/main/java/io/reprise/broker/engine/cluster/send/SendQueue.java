@@ -1,0 +1,267 @@
+package io.reprise.broker.engine.cluster.send;
+
+import io.reprise.broker.engine.cluster.LinkedDelivery;
+import io.reprise.broker.engine.cluster.link.OwnerRoute;
+import io.reprise.broker.engine.cluster.link.Target;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.CommitOutcome.Rejected;
+import io.reprise.broker.model.publish.CommitOutcome.Unknown;
+import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.work.SerialWork;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node's sends to one VPN. Those that a departing owner did not execute go to the next owner, in their original order and ahead
+ * of newer ones. Thread-safe; the monitor is never held while a send runs or settles.
+ */
+public final class SendQueue {
+    /** Bounds the messages that wait for an owner or for another node's answer. A single larger unit is allowed. */
+    static final long CREDIT_BYTES = 8L << 20;
+
+    /** Lets the owner's own time-out, which often gives a definite outcome, arrive first. */
+    private static final Duration ANSWER_GRACE = Duration.ofSeconds(2);
+
+    private final OwnerRoute route;
+    private final Executor workers;
+    private final SerialWork resumption;
+    private final Queue<Queued> waiting = new PriorityQueue<>(Comparator.comparingLong(Queued::number));
+    private final Set<PendingSend> unanswered = ConcurrentHashMap.newKeySet();
+    private @Nullable Target current;
+    private boolean currentRefuses;
+    private boolean resuming;
+    private int running;
+    private long lastNumber;
+    private long usedBytes;
+
+    private record Queued(long number, long creditBytes, PendingSend send) {}
+
+    public SendQueue(OwnerRoute route, Executor workers) {
+        this.route = route;
+        this.workers = workers;
+        this.resumption = new SerialWork(workers, this::resume);
+    }
+
+    /**
+     * Sends a request to the owner. A request with messages may block for credit.
+     *
+     * @param local the sender's connection to this node's engine
+     */
+    public PendingOutcome submit(SendRequest request, MessageVpn local) {
+        List<LinkedDelivery> linked = new ArrayList<>(0);
+        boolean anyLocal = false;
+        for (Delivery delivery : request.unit().acknowledgements()) {
+            if (delivery instanceof LinkedDelivery remote) {
+                linked.add(remote);
+            } else {
+                anyLocal |= delivery.token() != Delivery.NO_TOKEN;
+            }
+        }
+        PendingSend send = new PendingSend(request, local, linked);
+        if (anyLocal || !linked.isEmpty()) {
+            sendTo(originOf(linked, anyLocal), send);
+        } else {
+            enqueue(send);
+        }
+        return send;
+    }
+
+    /** Returns where all the deliveries came from; null if that differs or is gone. */
+    private @Nullable Target originOf(List<LinkedDelivery> linked, boolean anyLocal) {
+        Target target = route.target();
+        if (target instanceof Target.Remote owner) {
+            return !anyLocal && linked.stream().allMatch(delivery -> delivery.link() == owner.link()) ? target : null;
+        }
+        return linked.isEmpty() ? target : null;
+    }
+
+    /** A unit that acknowledges is never repeated, because the next owner delivers its messages again. */
+    private void sendTo(@Nullable Target origin, PendingSend send) {
+        if (origin == null) {
+            send.settle(deliveryLost());
+        } else {
+            attempt(send, origin, outcome -> send.settle(outcome == null ? deliveryLost() : outcome));
+        }
+    }
+
+    private Rejected deliveryLost() {
+        return new Rejected(
+                ErrorCode.DELIVERY_LOST,
+                "Nothing was committed: the owner of VPN '" + route.vpnName()
+                        + "' changed or was disconnected after a message was delivered");
+    }
+
+    private void attempt(PendingSend send, Target target, Consumer<@Nullable CommitOutcome> listener) {
+        if (target instanceof Target.Local) {
+            send.attempt(target, listener);
+            return;
+        }
+        unanswered.add(send);
+        send.attempt(target, outcome -> {
+            unanswered.remove(send);
+            listener.accept(outcome);
+        });
+    }
+
+    private void enqueue(PendingSend send) {
+        long creditBytes = route.target() instanceof Target.Local ? 0 : send.request.sizeBytes();
+        if (creditBytes > 0 && !takeCredit(creditBytes)) {
+            send.settle(new Rejected(
+                    ErrorCode.BACK_PRESSURE,
+                    "not stored: the owner of VPN '" + route.vpnName()
+                            + "' did not take earlier messages within publishTimeout, "
+                            + route.timeout().toMillis() + " ms"));
+            return;
+        }
+        Queued queued;
+        Target target;
+        synchronized (this) {
+            queued = new Queued(++lastNumber, creditBytes, send);
+            target = waiting.isEmpty() && !resuming ? claimTarget() : null;
+            if (target == null) {
+                waiting.add(queued);
+            }
+        }
+        if (target == null) {
+            resumption.signal();
+        } else {
+            start(queued, target);
+        }
+    }
+
+    private synchronized boolean takeCredit(long bytes) {
+        long deadlineNanos = System.nanoTime() + route.timeout().toNanos();
+        boolean interrupted = false;
+        while (usedBytes >= CREDIT_BYTES && deadlineNanos - System.nanoTime() > 0) {
+            try {
+                TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        boolean granted = usedBytes < CREDIT_BYTES;
+        usedBytes += granted ? bytes : 0;
+        return granted;
+    }
+
+    /** A new owner is used only when the previous one has no request left that could come back. */
+    private synchronized @Nullable Target claimTarget() {
+        Target target = route.target();
+        if (target == null || (target.equals(current) ? currentRefuses : running > 0)) {
+            return null;
+        }
+        current = target;
+        currentRefuses = false;
+        running++;
+        return target;
+    }
+
+    private void start(Queued queued, Target target) {
+        attempt(queued.send(), target, outcome -> {
+            synchronized (this) {
+                running--;
+                if (outcome == null) {
+                    currentRefuses = true;
+                    waiting.add(queued);
+                }
+            }
+            if (outcome == null) {
+                resumption.signal();
+            } else {
+                finish(queued, outcome);
+            }
+        });
+    }
+
+    private void finish(Queued queued, CommitOutcome outcome) {
+        if (queued.creditBytes() > 0) {
+            synchronized (this) {
+                usedBytes -= queued.creditBytes();
+                notifyAll();
+            }
+        }
+        queued.send().settle(outcome);
+    }
+
+    private void resume() {
+        for (Runnable next = nextWaiting(); next != null; next = nextWaiting()) {
+            next.run();
+        }
+    }
+
+    private synchronized @Nullable Runnable nextWaiting() {
+        Queued first = waiting.peek();
+        Runnable action = first == null ? null : actionFor(first);
+        resuming = action != null;
+        if (resuming) {
+            waiting.remove();
+        }
+        return action;
+    }
+
+    private @Nullable Runnable actionFor(Queued queued) {
+        BrokerException refusal = route.refusalSince(queued.send().createdNanos);
+        if (refusal != null) {
+            return () -> finish(queued, new Rejected(refusal.code(), String.valueOf(refusal.getMessage())));
+        }
+        Target target = claimTarget();
+        if (target == null) {
+            return null;
+        }
+        // An XA step blocks. Its caller waits for it, so no later request depends on its order.
+        Runnable start = () -> start(queued, target);
+        return queued.send().request.step() == Step.COMMIT ? start : () -> workers.execute(start);
+    }
+
+    /** Resumes or rejects waiting sends. Never blocks. */
+    public void maintain() {
+        synchronized (this) {
+            if (running == 0 && !Objects.equals(current, route.target())) {
+                // Releases the state of an ended epoch.
+                current = null;
+            }
+            if (waiting.isEmpty()) {
+                return;
+            }
+        }
+        resumption.signal();
+    }
+
+    /** Reports sends as unknown if the owner has not answered in time. */
+    public void expire() {
+        long oldestNanos =
+                System.nanoTime() - route.timeout().plus(ANSWER_GRACE).toNanos();
+        for (PendingSend send : unanswered) {
+            if (send.createdNanos - oldestNanos < 0 && unanswered.remove(send)) {
+                send.settle(
+                        new Unknown("The owner of VPN '" + route.vpnName() + "' did not answer within publishTimeout, "
+                                + route.timeout().toMillis() + " ms"));
+            }
+        }
+    }
+
+    /** Returns the sends that wait for an owner or for another node's answer. */
+    public synchronized List<PendingOutcome> outstanding() {
+        return Stream.<PendingOutcome>concat(waiting.stream().map(Queued::send), unanswered.stream())
+                .toList();
+    }
+}

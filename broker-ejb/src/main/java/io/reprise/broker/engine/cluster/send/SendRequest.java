@@ -1,0 +1,115 @@
+package io.reprise.broker.engine.cluster.send;
+
+import io.reprise.broker.engine.cluster.CallerCodec;
+import io.reprise.broker.engine.cluster.Link;
+import io.reprise.broker.engine.cluster.LinkedDelivery;
+import io.reprise.broker.engine.cluster.codec.ValueCodec;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.session.SessionChange;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A work unit or an XA step, with its sender.
+ *
+ * @param clientName the client whose statistics count the messages, if any
+ * @param branch null for {@link Step#COMMIT}
+ * @param unit empty for the steps after {@link Step#PREPARE}
+ */
+public record SendRequest(
+        Step step,
+        Caller caller,
+        @Nullable String clientName,
+        @Nullable BranchId branch,
+        WorkUnit unit) {
+    private static final List<Step> STEPS = List.of(Step.values());
+    private static final ValueCodec<String> TEXT = ValueCodec.of(String.class);
+    private static final ValueCodec<BranchId> BRANCH = ValueCodec.of(BranchId.class);
+    private static final ValueCodec<List<Message>> MESSAGES =
+            ValueCodec.of(Message.class).list();
+    private static final ValueCodec<List<SessionChange>> CHANGES =
+            ValueCodec.of(SessionChange.class).list();
+    private static final int MESSAGE_OVERHEAD_BYTES = 256;
+    private static final long MAX_BYTES = Integer.MAX_VALUE / 2;
+
+    /** Runs the request on a local engine. All steps but {@link Step#COMMIT} block until their outcome. */
+    PendingOutcome run(MessageVpn vpn) {
+        return switch (step) {
+            case COMMIT -> vpn.submit(unit);
+            case PREPARE -> PendingOutcome.of(vpn.prepare(xid(), unit));
+            case COMMIT_PREPARED -> PendingOutcome.of(vpn.commitPrepared(xid()));
+            case ROLLBACK_PREPARED -> PendingOutcome.of(vpn.rollbackPrepared(xid()));
+            case FORGET -> PendingOutcome.of(vpn.forgetHeuristic(xid()));
+        };
+    }
+
+    private BranchId xid() {
+        return Objects.requireNonNull(branch);
+    }
+
+    /** Returns the credit that the request needs, which is none without messages. */
+    long sizeBytes() {
+        long size = 0;
+        for (Message message : unit.publishes()) {
+            size += message.sizeBytes() + MESSAGE_OVERHEAD_BYTES;
+        }
+        return size;
+    }
+
+    /** @param acknowledged the unit's deliveries, which must all belong to the link that carries the request */
+    byte[] encode(List<LinkedDelivery> acknowledged) {
+        long size = sizeBytes();
+        if (size > MAX_BYTES) {
+            throw BrokerException.refused(
+                    ErrorCode.MESSAGE_TOO_BIG,
+                    "transaction of " + unit.publishes().size() + " messages",
+                    size + " B",
+                    "at most " + MAX_BYTES + " B");
+        }
+        WireWriter out = new WireWriter((int) size + 128).writeByte(step.ordinal());
+        CallerCodec.write(out, caller);
+        TEXT.writeNullable(out, clientName);
+        BRANCH.writeNullable(out, branch);
+        MESSAGES.write(out, unit.publishes()).writeByte(unit.isAnsweredAtAdmission() ? 1 : 0);
+        CHANGES.write(out, unit.sessionChanges()).writeVarInt(acknowledged.size());
+        acknowledged.forEach(delivery -> out.writeVarLong(delivery.handle()));
+        return out.toByteArray();
+    }
+
+    /** @param deliveries returns the delivery of a handle, or throws */
+    static SendRequest read(WireReader in, Link link, LongFunction<Delivery> deliveries) {
+        return new SendRequest(
+                STEPS.get(in.readByte()),
+                CallerCodec.read(in, link),
+                TEXT.readNullable(in),
+                BRANCH.readNullable(in),
+                readUnit(in, deliveries));
+    }
+
+    private static WorkUnit readUnit(WireReader in, LongFunction<Delivery> deliveries) {
+        List<Message> messages = MESSAGES.read(in);
+        boolean answeredAtAdmission = in.readByte() == 1;
+        WorkUnit unit = answeredAtAdmission ? WorkUnit.sending(messages.get(0)) : new WorkUnit();
+        if (!answeredAtAdmission) {
+            messages.forEach(unit::publish);
+        }
+        CHANGES.read(in).forEach(unit::change);
+        for (int left = in.readCount(); left > 0; left--) {
+            unit.acknowledge(deliveries.apply(in.readVarLong()));
+        }
+        in.requireEnd();
+        return unit;
+    }
+}

@@ -1,0 +1,32 @@
+package io.reprise.broker.engine.cluster.send;
+
+import io.reprise.broker.engine.cluster.ClusterEngine;
+import io.reprise.broker.engine.cluster.Link;
+import io.reprise.broker.engine.cluster.LinkHandler;
+import io.reprise.broker.engine.cluster.LinkService;
+import io.reprise.broker.engine.cluster.NotExecutedException;
+import io.reprise.broker.engine.cluster.OwnedEpoch;
+import io.reprise.broker.engine.cluster.ServiceId;
+import io.reprise.broker.model.vpn.Broker;
+import java.time.Duration;
+
+/**
+ * Runs other nodes' work units and XA steps at the owner.
+ *
+ * @param timeout how long a request may wait behind those before it
+ */
+public record SendService(ClusterEngine engine, Duration timeout) implements LinkService {
+    @Override
+    public ServiceId id() {
+        return ServiceId.SEND;
+    }
+
+    @Override
+    public LinkHandler atOwner(Link link, Broker local) {
+        OwnedEpoch epoch = engine.owned(link.vpnName());
+        if (epoch == null || epoch.epoch() != link.epoch()) {
+            throw new NotExecutedException("the ownership epoch is over");
+        }
+        return new HostedSends(this, link, epoch);
+    }
+}

@@ -1,0 +1,10 @@
+package io.reprise.broker.engine.cluster.send;
+
+/** What a request of the send service asks for. The ordinal is part of the protocol. */
+public enum Step {
+    COMMIT,
+    PREPARE,
+    COMMIT_PREPARED,
+    ROLLBACK_PREPARED,
+    FORGET
+}

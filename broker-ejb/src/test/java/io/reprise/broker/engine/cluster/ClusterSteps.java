@@ -1,0 +1,93 @@
+package io.reprise.broker.engine.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.vpn.InMemoryCluster;
+import io.reprise.broker.model.delivery.Browse;
+import io.reprise.broker.model.delivery.StoredMessage;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.management.Alarms;
+import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.CommitOutcome.Rejected;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Broker;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Steps that the cluster's tests share. They use the queue {@code q}, which subscribes to the topic {@code t}. */
+final class ClusterSteps {
+    private ClusterSteps() {}
+
+    static void createQueue(VpnAdministration vpn, String name, String topic) {
+        vpn.createEndpoint(
+                EndpointKind.QUEUE,
+                name,
+                EndpointSettings.clientCreated(EndpointKind.QUEUE),
+                List.of(TopicFilter.of(topic)));
+    }
+
+    static WorkUnit unit(String text) {
+        return WorkUnit.publishing(Message.to(TopicName.of("t")).text(text).build());
+    }
+
+    static String text(StoredMessage stored) {
+        return new String(stored.message().body(), StandardCharsets.UTF_8);
+    }
+
+    static List<String> texts(InMemoryCluster cluster, String queue) {
+        Browse browse = cluster.owner(Broker.DEFAULT_VPN).vpn().browse(EndpointKind.QUEUE, queue, "");
+        List<String> texts = new ArrayList<>();
+        for (StoredMessage next = browse.next(); next != null; next = browse.next()) {
+            texts.add(text(next));
+        }
+        return texts;
+    }
+
+    /** Returns an id in WildFly's format. */
+    static BranchId xid(String node, long number) {
+        byte[] name = node.getBytes(StandardCharsets.UTF_8);
+        return new BranchId(
+                131077,
+                ByteBuffer.allocate(28 + name.length)
+                        .putLong(number)
+                        .put(28, name)
+                        .array(),
+                new byte[] {1});
+    }
+
+    static List<String> alarms(InMemoryCluster.Node node, AlarmCode code) {
+        Alarms alarms = node.broker().shared(Alarms.class, Alarms::new);
+        return alarms.list(Broker.DEFAULT_VPN).stream()
+                .filter(alarm -> alarm.code() == code && alarms.holds(code, Broker.DEFAULT_VPN, alarm.subject()))
+                .map(alarm -> alarm.subject() + ": " + alarm.detail())
+                .toList();
+    }
+
+    static <T> CompletableFuture<T> inBackground(Supplier<T> work) {
+        return CompletableFuture.supplyAsync(work, task -> {
+            Thread thread = new Thread(task, "cluster-client");
+            thread.setDaemon(true);
+            thread.start();
+        });
+    }
+
+    static void assertRejected(CommitOutcome outcome, ErrorCode code) {
+        assertThat(outcome)
+                .isInstanceOfSatisfying(
+                        Rejected.class,
+                        rejected ->
+                                assertThat(rejected.code()).as(rejected.text()).isEqualTo(code));
+    }
+}
