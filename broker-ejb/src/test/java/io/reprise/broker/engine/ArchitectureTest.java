@@ -39,6 +39,7 @@ class ArchitectureTest {
     private static final String[] CORE = {
         "io.reprise.broker.engine.log..",
         "io.reprise.broker.engine.state..",
+        "io.reprise.broker.engine.collection..",
         "io.reprise.broker.engine.routing..",
         "io.reprise.broker.engine.redelivery..",
         "io.reprise.broker.engine.match..",

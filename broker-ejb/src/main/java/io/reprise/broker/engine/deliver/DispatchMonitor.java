@@ -102,6 +102,7 @@ final class DispatchMonitor {
     /** Deals the partitions to the flows that are bound now. */
     void deal() {
         partitions.deal(config.settings().partitionCount(), flows.all());
+        places.free().reassignPartitions();
     }
 
     /** Whether the delivery is of a message as it is here now, not of one from before a replay began or came to nothing. */

@@ -15,6 +15,7 @@ import io.reprise.broker.model.management.Statistic;
 import io.reprise.broker.model.message.Message;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Who gets which message of one endpoint next: what of its backlog is free, what is in flight to whom, who waits. Nothing here is durable;
@@ -47,7 +48,7 @@ public final class EndpointDispatch {
         return monitor.context();
     }
 
-    EndpointConfig config() {
+    public EndpointConfig config() {
         return monitor.config();
     }
 
@@ -190,6 +191,13 @@ public final class EndpointDispatch {
             int priority = config().settings().respectMsgPriorityEnabled() ? slot.priority() : Message.DEFAULT_PRIORITY;
             return new Placement(
                     config().id(), Lanes.backlog(priority, 0), monitor.places().expirationMillis(slot.msgId()));
+        }
+    }
+
+    /** Starts a browser's search for messages that have one of these ids as their correlation id or message id. */
+    public IdSearch search(Set<String> ids) {
+        synchronized (monitor) {
+            return new IdSearch(monitor, ids);
         }
     }
 

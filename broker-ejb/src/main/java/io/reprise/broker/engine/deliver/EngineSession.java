@@ -20,8 +20,9 @@ import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class EngineSession implements DeliverySession {
     private static final System.Logger LOG = SafeLogger.of(EngineSession.class);
     private static final long NOTHING = -1;
+    private static final BooleanSupplier NO_TIME_OUT = () -> false;
 
     private final EndpointDispatch dispatch;
     private final HandOver handOver;
@@ -79,15 +81,19 @@ final class EngineSession implements DeliverySession {
         return await(timeout, this::takeNow);
     }
 
-    private @Nullable Delivery await(Duration timeout, Supplier<@Nullable Delivery> now) {
+    private @Nullable Delivery await(Duration timeout, Function<BooleanSupplier, @Nullable Delivery> now) {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        BooleanSupplier timedOut = timeout.isZero() || flow.scan() == null
+                ? NO_TIME_OUT
+                : () -> System.nanoTime() - deadlineNanos >= 0
+                        || Thread.currentThread().isInterrupted();
         while (true) {
-            Delivery delivery = now.get();
+            Delivery delivery = now.apply(timedOut);
             if (delivery != null || isOver()) {
                 return delivery;
             }
             signalled = false;
-            if (handOver.waits(this) && !park(deadlineNanos)) {
+            if (timedOut.getAsBoolean() || (handOver.waits(this) && !park(deadlineNanos))) {
                 handOver.stopWaiting(this);
                 return null;
             }
@@ -113,8 +119,12 @@ final class EngineSession implements DeliverySession {
 
     @Override
     public @Nullable Delivery receiveNow() {
+        return receiveNow(NO_TIME_OUT);
+    }
+
+    private @Nullable Delivery receiveNow(BooleanSupplier timedOut) {
         while (true) {
-            Delivery taken = takeNow();
+            Delivery taken = takeNow(timedOut);
             if (taken == null || presentOrGiveBack(taken)) {
                 return taken;
             }
@@ -135,11 +145,16 @@ final class EngineSession implements DeliverySession {
 
     @Override
     public @Nullable EngineDelivery takeNow() {
+        return takeNow(NO_TIME_OUT);
+    }
+
+    @Override
+    public @Nullable EngineDelivery takeNow(BooleanSupplier timedOut) {
         while (true) {
             if (isOver()) {
                 return null;
             }
-            long msgId = claim();
+            long msgId = claim(timedOut);
             if (msgId == NOTHING) {
                 return null;
             }
@@ -192,9 +207,9 @@ final class EngineSession implements DeliverySession {
         return null;
     }
 
-    private long claim() {
+    private long claim(BooleanSupplier timedOut) {
         SelectorScan scan = flow.scan();
-        return scan == null ? handOver.claim(this) : new SelectiveClaim(dispatch, this, scan).claim();
+        return scan == null ? handOver.claim(this) : new SelectiveClaim(dispatch, this, scan).claim(timedOut);
     }
 
     /** Reads a claimed message; null if it can't be delivered: the next may. */

@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
-import java.util.HashMap;
-import java.util.Map;
+import io.reprise.broker.engine.collection.PackedMap;
 
 /**
  * Holds what becomes of messages to the table of {@link DeliveryFact}. Only asked while assertions are enabled, as in tests: it then
@@ -9,7 +8,7 @@ import java.util.Map;
  */
 final class FactBook {
     private final String endpoint;
-    private final Map<Long, DeliveryFact> known = new HashMap<>();
+    private final PackedMap known = new PackedMap();
 
     FactBook(String endpoint) {
         this.endpoint = endpoint;
@@ -22,14 +21,14 @@ final class FactBook {
      * @throws AssertionError if it can't be, after what was true before
      */
     boolean holds(long msgId, DeliveryFact now) {
-        DeliveryFact before = known.getOrDefault(msgId, DeliveryFact.FREE);
+        DeliveryFact before = DeliveryFact.values()[(int) known.getOrDefault(msgId, DeliveryFact.FREE.ordinal())];
         if (now != before && !before.next().contains(now)) {
             throw new AssertionError("message " + msgId + " on " + endpoint + " from " + before + " to " + now);
         }
         if (now == DeliveryFact.FREE || now.next().isEmpty()) {
             known.remove(msgId);
         } else {
-            known.put(msgId, now);
+            known.put(msgId, now.ordinal());
         }
         return true;
     }

@@ -1,12 +1,12 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.collection.LaneBounds;
+import io.reprise.broker.engine.collection.PackedMap;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.model.message.Message;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.LongIterator;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
@@ -17,14 +17,38 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
  */
 final class FreeMessages {
     static final long NONE = -1;
-    private static final int NOWHERE = -1;
 
     /** By partition, then by priority. All endpoints have a partition 0. */
     private final List<Roaring64Bitmap[]> partitions = new ArrayList<>(List.<Roaring64Bitmap[]>of(empty()));
     /** The lanes of those that are not free; that of the default priority in partition 0 is what most have, and is not kept. */
-    private final Map<Long, Integer> lanes = new HashMap<>();
+    private final PackedMap lanes = new PackedMap();
     /** Told of every message that becomes free. */
     private final List<SelectorScan> scans = new ArrayList<>(0);
+
+    private final Partitions owners;
+
+    // Maintained only on a partitioned queue. The partition count changes only while the queue is empty.
+    private final PartitionHeads<EngineFlow> heads;
+    private final LaneBounds bounds = new LaneBounds();
+
+    private @Nullable IdIndex index;
+
+    FreeMessages(Partitions owners) {
+        this.owners = owners;
+        this.heads = new PartitionHeads<>(owners::owner);
+    }
+
+    void reassignPartitions() {
+        heads.reassign();
+    }
+
+    /** Returns the endpoint's index, creating it on first use. */
+    IdIndex index() {
+        if (index == null) {
+            index = new IdIndex(this, IdIndex.MAX_MESSAGES);
+        }
+        return index;
+    }
 
     private static Roaring64Bitmap[] empty() {
         Roaring64Bitmap[] free = new Roaring64Bitmap[Lanes.PRIORITIES];
@@ -53,7 +77,11 @@ final class FreeMessages {
             partitions.add(empty());
         }
         int priority = Lanes.priority(lane);
-        partitions.get(partition)[priority].addLong(msgId);
+        ids(lane).addLong(msgId);
+        changed(Lanes.ofPartition(priority, partition));
+        if (index != null) {
+            index.freed(priority, msgId);
+        }
         for (SelectorScan scan : scans) {
             scan.free(priority, msgId);
         }
@@ -75,7 +103,7 @@ final class FreeMessages {
     }
 
     private int laneOf(long takenMsgId) {
-        return lanes.getOrDefault(takenMsgId, Message.DEFAULT_PRIORITY);
+        return (int) lanes.getOrDefault(takenMsgId, Message.DEFAULT_PRIORITY);
     }
 
     /** The partition of one that was taken. */
@@ -89,65 +117,72 @@ final class FreeMessages {
         return ids.hasNext() ? ids.next() : NONE;
     }
 
-    /** Likewise whether that one is free. */
-    boolean contains(int priority, long msgId) {
-        return partitions.get(0)[priority].contains(msgId);
+    /** Whether the message is free in this lane. In partition 0, a priority is also a lane. */
+    boolean contains(int lane, long msgId) {
+        return Lanes.partition(lane) < partitions.size() && ids(lane).contains(msgId);
     }
 
     /** Whether it is free, whatever its priority and partition. */
     boolean contains(long msgId) {
-        for (Roaring64Bitmap[] free : partitions) {
-            for (Roaring64Bitmap ids : free) {
-                if (ids.contains(msgId)) {
-                    return true;
-                }
+        return find(msgId) != LaneBounds.NONE;
+    }
+
+    /** Returns the lane of a message, whether it is free or taken. */
+    int lane(long msgId) {
+        int lane = find(msgId);
+        return lane == LaneBounds.NONE ? laneOf(msgId) : lane;
+    }
+
+    private int find(long msgId) {
+        if (owners.areUsed()) {
+            return bounds.find(msgId, lane -> contains(lane, msgId));
+        }
+        for (int priority = 0; priority < Lanes.PRIORITIES; priority++) {
+            if (contains(priority, msgId)) {
+                return priority;
             }
         }
-        return false;
+        return LaneBounds.NONE;
     }
 
-    /** Takes the one that is next of all; {@link #NONE} if there is none. */
+    /** Takes the next message of an endpoint without partitions; {@link #NONE} if there is none. */
     long takeNext() {
-        return takeNext(partition -> true);
-    }
-
-    /** Takes the one that is next in those partitions; {@link #NONE} if there is none. */
-    long takeNext(IntPredicate which) {
         for (int priority = Lanes.PRIORITIES - 1; priority >= 0; priority--) {
-            int first = NOWHERE;
-            for (int partition = 0; partition < partitions.size(); partition++) {
-                Roaring64Bitmap ids = partitions.get(partition)[priority];
-                if (!ids.isEmpty()
-                        && which.test(partition)
-                        && (first == NOWHERE || ids.first() < partitions.get(first)[priority].first())) {
-                    first = partition;
-                }
-            }
-            if (first != NOWHERE) {
-                return take(first, priority, partitions.get(first)[priority].first());
+            if (hasAny(priority)) {
+                return take(priority, ids(priority).first());
             }
         }
         return NONE;
     }
 
-    /** Whether there is one in those partitions. */
-    boolean hasAny(IntPredicate which) {
-        for (int partition = 0; partition < partitions.size(); partition++) {
-            if (!isEmpty(partitions.get(partition)) && which.test(partition)) {
-                return true;
-            }
-        }
-        return false;
+    /** Takes a session's next message of a partitioned queue; {@link #NONE} if there is none. */
+    long takeNext(EngineSession session) {
+        PartitionHeads.Head head = headFor(session);
+        return head == null ? NONE : take(head.lane(), head.msgId());
+    }
+
+    /** Whether a partitioned queue has a message for the session. */
+    boolean hasAnyFor(EngineSession session) {
+        return headFor(session) != null;
+    }
+
+    private PartitionHeads.@Nullable Head headFor(EngineSession session) {
+        return heads.next(session.flow(), partition -> owners.mayTakeFrom(partition, session));
+    }
+
+    boolean hasAny(int lane) {
+        return !ids(lane).isEmpty();
     }
 
     /** The lowest id of all priorities; {@link #NONE} if there is none. */
     long oldest() {
+        if (owners.areUsed()) {
+            return bounds.first();
+        }
         long oldest = NONE;
-        for (Roaring64Bitmap[] free : partitions) {
-            for (Roaring64Bitmap ids : free) {
-                if (!ids.isEmpty() && (oldest == NONE || ids.first() < oldest)) {
-                    oldest = ids.first();
-                }
+        for (Roaring64Bitmap ids : partitions.get(0)) {
+            if (!ids.isEmpty() && (oldest == NONE || ids.first() < oldest)) {
+                oldest = ids.first();
             }
         }
         return oldest;
@@ -167,47 +202,53 @@ final class FreeMessages {
 
     /** Takes one not younger than {@code lastMsgId}; {@link #NONE} if there is none. */
     long takeUpTo(long lastMsgId) {
-        for (int partition = 0; partition < partitions.size(); partition++) {
-            Roaring64Bitmap[] free = partitions.get(partition);
-            for (int priority = 0; priority < free.length; priority++) {
-                if (!free[priority].isEmpty() && free[priority].first() <= lastMsgId) {
-                    return take(partition, priority, free[priority].first());
-                }
-            }
-        }
-        return NONE;
+        long oldest = oldest();
+        return oldest != NONE && oldest <= lastMsgId ? take(find(oldest), oldest) : NONE;
     }
 
     /** Takes this one, if it is free. */
     boolean take(long msgId) {
-        for (int partition = 0; partition < partitions.size(); partition++) {
-            Roaring64Bitmap[] free = partitions.get(partition);
-            for (int priority = 0; priority < free.length; priority++) {
-                if (free[priority].contains(msgId)) {
-                    take(partition, priority, msgId);
-                    return true;
-                }
-            }
+        int lane = find(msgId);
+        if (lane != LaneBounds.NONE) {
+            take(lane, msgId);
         }
-        return false;
+        return lane != LaneBounds.NONE;
     }
 
-    private long take(int partition, int priority, long msgId) {
-        partitions.get(partition)[priority].removeLong(msgId);
-        addTaken(Lanes.ofPartition(priority, partition), msgId);
+    private long take(int lane, long msgId) {
+        ids(lane).removeLong(msgId);
+        changed(lane);
+        addTaken(lane, msgId);
         return msgId;
+    }
+
+    private Roaring64Bitmap ids(int lane) {
+        return partitions.get(Lanes.partition(lane))[Lanes.priority(lane)];
+    }
+
+    private void changed(int lane) {
+        if (!owners.areUsed()) {
+            return;
+        }
+        if (hasAny(lane)) {
+            long first = ids(lane).first();
+            heads.put(lane, first);
+            bounds.put(lane, first, ids(lane).last());
+        } else {
+            heads.remove(lane);
+            bounds.remove(lane);
+        }
     }
 
     /** It is no longer on the endpoint; {@code taken} says that it was not free. */
     void forget(long msgId, boolean taken) {
-        lanes.remove(msgId);
         if (!taken) {
-            for (Roaring64Bitmap[] free : partitions) {
-                for (Roaring64Bitmap ids : free) {
-                    ids.removeLong(msgId);
-                }
-            }
+            take(msgId);
         }
+        if (index != null) {
+            index.remove(Lanes.priority(laneOf(msgId)), msgId);
+        }
+        lanes.remove(msgId);
     }
 
     /** How many; costs more the more there are. */
@@ -222,7 +263,7 @@ final class FreeMessages {
     }
 
     boolean isEmpty() {
-        return !hasAny(partition -> true);
+        return owners.areUsed() ? bounds.first() == LaneBounds.NONE : isEmpty(partitions.get(0));
     }
 
     private static boolean isEmpty(Roaring64Bitmap[] free) {

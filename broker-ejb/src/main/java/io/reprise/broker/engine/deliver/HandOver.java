@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.model.message.Message;
 import java.util.List;
 
 /**
@@ -68,6 +69,13 @@ final class HandOver {
         }
         woken.forEach(EngineSession::signal);
         return false;
+    }
+
+    /** Adds a peeked message to the {@link IdIndex}. */
+    void index(long msgId, Message message) {
+        synchronized (monitor) {
+            monitor.places().index(monitor.places().free().lane(msgId), msgId, message);
+        }
     }
 
     /** A selector doesn't want what its session may have been signalled for: another may. */

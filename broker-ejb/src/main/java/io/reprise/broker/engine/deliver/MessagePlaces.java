@@ -1,17 +1,19 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.collection.PackedMap;
 import io.reprise.broker.engine.log.Lanes;
+import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.MessageState;
+import io.reprise.broker.model.message.Message;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.LongStream;
 
 /**
@@ -20,17 +22,17 @@ import java.util.stream.LongStream;
  */
 final class MessagePlaces {
     private final Partitions partitions;
-    private final FreeMessages free = new FreeMessages();
-    private final Buffers buffers = new Buffers(free);
+    private final FreeMessages free;
+    private final Buffers buffers;
     private final Claims claims = new Claims();
     private final SoloAttempts solo = new SoloAttempts(claims);
     private final RemoteNotes remote = new RemoteNotes();
     private final Delays delays = new Delays();
     private final OutOfReach outOfReach = new OutOfReach();
-    private final Map<Long, Integer> attempts = new HashMap<>();
-    private final TreeSet<Long> oftenFailed = new TreeSet<>();
+    private final PackedMap attempts = new PackedMap();
+    private final PackedMap oftenFailed = new PackedMap();
     /** When replayed copies expire; of those that do. */
-    private final Map<Long, Long> expirations = new HashMap<>(0);
+    private final PackedMap expirations = new PackedMap();
 
     /** Messages of prepared batches. Their partitions stay with their sessions, so that a rollback keeps the order. */
     private final Set<Long> pinningPartition = new HashSet<>(0);
@@ -39,6 +41,8 @@ final class MessagePlaces {
 
     MessagePlaces(Partitions partitions, String endpoint) {
         this.partitions = partitions;
+        this.free = new FreeMessages(partitions);
+        this.buffers = new Buffers(free);
         this.facts = new FactBook(endpoint);
     }
 
@@ -100,7 +104,7 @@ final class MessagePlaces {
         }
         boolean taken = drop(msgId) || outOfReach.forget(msgId) || buffers.take(msgId) || delays.remove(msgId);
         free.forget(msgId, taken);
-        if (attempts.remove(msgId) != null) {
+        if (attempts.remove(msgId)) {
             oftenFailed.remove(msgId);
         }
         expirations.remove(msgId);
@@ -129,14 +133,14 @@ final class MessagePlaces {
 
     /** So many deliveries were made of it before. */
     void seen(long msgId, int deliveries) {
-        if (attempts.merge(msgId, deliveries, Math::max) >= EndpointSettings.STANDARD_DELIVERIES) {
-            oftenFailed.add(msgId);
+        if (attempts.raise(msgId, deliveries) >= EndpointSettings.STANDARD_DELIVERIES) {
+            oftenFailed.put(msgId, deliveries);
         }
     }
 
     /** Returns the oldest message that has failed as often as a standard queue would allow. */
     Optional<Long> oldestOftenFailed() {
-        return oftenFailed.isEmpty() ? Optional.empty() : Optional.of(oftenFailed.first());
+        return oftenFailed.firstKey();
     }
 
     /** Nobody has seen its delivery. */
@@ -176,9 +180,7 @@ final class MessagePlaces {
 
     /** Takes the next for a session. Of partitions nothing is sent ahead: they would stay with their session. */
     long claimNext(EngineSession session, int prefetch, int hungry) {
-        long msgId = partitions.areUsed()
-                ? free.takeNext(partition -> partitions.mayTakeFrom(partition, session))
-                : buffers.next(session, prefetch, hungry);
+        long msgId = partitions.areUsed() ? free.takeNext(session) : buffers.next(session, prefetch, hungry);
         if (msgId != FreeMessages.NONE) {
             claim(session, msgId);
         }
@@ -203,7 +205,7 @@ final class MessagePlaces {
     /** Whether there is something for a session, if it may take any. */
     boolean hasAnyFor(EngineSession session) {
         if (partitions.areUsed()) {
-            return free.hasAny(partition -> partitions.mayTakeFrom(partition, session));
+            return free.hasAnyFor(session);
         }
         SelectorScan scan = session.flow().scan();
         return scan == null ? hasAny() : scan.hasNext(free);
@@ -305,23 +307,40 @@ final class MessagePlaces {
         assert facts.holds(msgId, fact(msgId));
     }
 
-    void holdSeized(long msgId) {
-        outOfReach.holdSeized(msgId);
+    void holdDamaged(long msgId) {
+        if (outOfReach.restore(msgId) != null) {
+            outOfReach.hold(msgId);
+        }
         assert facts.holds(msgId, fact(msgId));
     }
 
-    /** Dead ones with nowhere to go are free again. */
-    void releaseDead() {
-        List<Long> released = outOfReach.releaseDead();
-        released.forEach(free::putBack);
-        assert released.stream().allMatch(msgId -> facts.holds(msgId, fact(msgId)));
+    void holdSeized(MessageSlot slot, DeathReason reason) {
+        long msgId = slot.msgId();
+        if (outOfReach.restore(msgId) != null) {
+            outOfReach.dead(reason).add(slot, attempts(msgId));
+        }
+        assert facts.holds(msgId, fact(msgId));
+    }
+
+    /** Frees held messages as {@link HeldDeadMessages#release} selects them; returns whether there were any. */
+    boolean releaseDead(DeathReason reason, DeadLetterRoom room, int maxDeliveries) {
+        return outOfReach.dead(reason).release(room, maxDeliveries, this::putBack);
     }
 
     /** Those whose time has come are free. */
     void takeDue(long nowMillis) {
-        List<Long> due = delays.takeDue(nowMillis);
-        due.forEach(free::putBack);
-        assert due.stream().allMatch(msgId -> facts.holds(msgId, fact(msgId)));
+        delays.takeDue(nowMillis, this::putBack);
+    }
+
+    private void putBack(long msgId) {
+        free.putBack(msgId);
+        assert facts.holds(msgId, fact(msgId));
+    }
+
+    /** Adds a message to the {@link IdIndex}, unless it has left the endpoint. Returns false if the index is full. */
+    boolean index(int lane, long msgId, Message message) {
+        boolean present = free.contains(servedIn(lane), msgId) || fact(msgId) != DeliveryFact.FREE;
+        return !present || free.index().add(Lanes.priority(lane), msgId, message);
     }
 
     Whereabouts whereabouts(long msgId) {
@@ -342,7 +361,7 @@ final class MessagePlaces {
     }
 
     int attempts(long msgId) {
-        return attempts.getOrDefault(msgId, 0);
+        return (int) attempts.getOrDefault(msgId, 0);
     }
 
     FreeMessages free() {
@@ -398,7 +417,7 @@ final class MessagePlaces {
     }
 
     private boolean takeUnpresented(long msgId) {
-        return free.take(msgId) || buffers.take(msgId) || delays.remove(msgId);
+        return delays.remove(msgId) || free.take(msgId) || buffers.take(msgId);
     }
 
     private boolean drop(long msgId) {

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.model.delivery.DeathReason;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,14 +19,16 @@ final class OutOfReach {
     /** Damaged ones: not offered, not lost [LOG.md L11]. */
     private final Set<Long> held = new HashSet<>();
     /** Dead ones that have nowhere to go [spec 4.3]. */
-    private final Set<Long> dead = new HashSet<>();
+    private final HeldDeadMessages expired = new HeldDeadMessages();
+
+    private final HeldDeadMessages exhausted = new HeldDeadMessages();
     /** Their removal is on its way to the log; with the time until which they waited, 0 = none. */
     private final Map<Long, Long> seized = new HashMap<>();
 
     /** A branch has it: whoever has seized it has it no more. */
     void doubt(long msgId) {
         seized.remove(msgId);
-        dead.remove(msgId);
+        takeDead(msgId);
         inDoubt.add(msgId);
     }
 
@@ -54,7 +57,8 @@ final class OutOfReach {
 
     /** Seizes dead and damaged ones not younger than {@code lastMsgId}, at most so many. */
     List<Long> seizeHeld(long lastMsgId, int max) {
-        List<Long> taken = Stream.concat(dead.stream(), held.stream())
+        List<Long> taken = Stream.concat(
+                        Stream.concat(expired.ids().limit(max), exhausted.ids().limit(max)), held.stream())
                 .filter(msgId -> msgId <= lastMsgId)
                 .sorted()
                 .limit(max)
@@ -68,7 +72,7 @@ final class OutOfReach {
 
     /** Whether it was dead and held; it is here no more. */
     boolean takeDead(long msgId) {
-        return dead.remove(msgId);
+        return expired.remove(msgId) || exhausted.remove(msgId);
     }
 
     /** It was not removed after all; until when it waited, 0 if it was free; null if it was not seized. */
@@ -77,27 +81,17 @@ final class OutOfReach {
         return seized.remove(msgId);
     }
 
-    /** A seized message is dead and stays. */
-    void holdSeized(long msgId) {
-        if (seized.remove(msgId) != null) {
-            dead.add(msgId);
-        }
+    HeldDeadMessages dead(DeathReason reason) {
+        return reason == DeathReason.TTL ? expired : exhausted;
     }
 
     boolean holdsDead() {
-        return !dead.isEmpty();
-    }
-
-    /** The dead ones, here no more. */
-    List<Long> releaseDead() {
-        List<Long> released = List.copyOf(dead);
-        dead.clear();
-        return released;
+        return expired.size() + exhausted.size() > 0;
     }
 
     /** Whether it was dead or damaged, and held; it is here no more. */
     boolean takeHeld(long msgId) {
-        return dead.remove(msgId) || held.remove(msgId);
+        return takeDead(msgId) || held.remove(msgId);
     }
 
     /** What is true of it, if it is here; else null. */
@@ -113,12 +107,12 @@ final class OutOfReach {
     }
 
     boolean isDead(long msgId) {
-        return dead.contains(msgId);
+        return expired.contains(msgId) || exhausted.contains(msgId);
     }
 
     /** It is no longer on the endpoint; whether it was here. */
     boolean forget(long msgId) {
-        return inDoubt.remove(msgId) || held.remove(msgId) || dead.remove(msgId) || seized.remove(msgId) != null;
+        return inDoubt.remove(msgId) || held.remove(msgId) || takeDead(msgId) || seized.remove(msgId) != null;
     }
 
     int inDoubt() {
@@ -127,6 +121,6 @@ final class OutOfReach {
 
     /** Damaged ones and dead ones with nowhere to go. */
     int held() {
-        return held.size() + dead.size();
+        return held.size() + expired.size() + exhausted.size();
     }
 }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Partitions {
     private @Nullable EngineFlow[] owners = {};
+    private Map<EngineFlow, Integer> dealt = Map.of();
     private final Map<Integer, AtWork> atWork = new HashMap<>();
 
     private static final class AtWork {
@@ -30,6 +32,7 @@ final class Partitions {
     void deal(int count, List<EngineFlow> flows) {
         owners = Arrays.copyOf(owners, count);
         Map<EngineFlow, Integer> shares = shares(count, flows);
+        dealt = Map.copyOf(shares);
         List<Integer> open = new ArrayList<>();
         for (int partition = 0; partition < count; partition++) {
             EngineFlow owner = owners[partition];
@@ -60,11 +63,11 @@ final class Partitions {
     }
 
     private int held(EngineFlow flow) {
-        int held = 0;
-        for (EngineFlow owner : owners) {
-            held += owner == flow ? 1 : 0;
-        }
-        return held;
+        return dealt.getOrDefault(flow, 0);
+    }
+
+    Optional<EngineFlow> owner(int partition) {
+        return Optional.ofNullable(owners[partition]);
     }
 
     /** Whether the queue has any. */

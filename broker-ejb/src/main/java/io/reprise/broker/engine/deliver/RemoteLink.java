@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,11 +36,16 @@ final class RemoteLink implements DeliverySession {
         return receiveNow();
     }
 
-    /** A message that has to wait is put back, so that it keeps its position and other consumers can take it. */
     @Override
     public @Nullable Delivery receiveNow() {
+        return takeNow(() -> false);
+    }
+
+    /** A message that has to wait is put back, so that it keeps its position and other consumers can take it. */
+    @Override
+    public @Nullable Delivery takeNow(BooleanSupplier timedOut) {
         while (true) {
-            EngineDelivery next = session.takeNow();
+            EngineDelivery next = session.takeNow(timedOut);
             synchronized (connection) {
                 if (next == null) {
                     gate.withdraw(this);

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.collection.PackedMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -12,7 +13,7 @@ import java.util.TreeSet;
 final class RemoteNotes {
     private static final int ALARM_STRIKES = 10;
 
-    private final Map<Long, Integer> strikes = new HashMap<>(0);
+    private final PackedMap strikes = new PackedMap();
     private final Set<Long> suspects = new HashSet<>(0);
     private final TreeSet<Long> oftenStruck = new TreeSet<>();
     private final Map<Long, Map<EngineSession, Refusals>> refusals = new HashMap<>(0);
@@ -23,21 +24,21 @@ final class RemoteNotes {
     }
 
     void doubt(long msgId, int strikesNow) {
-        if (strikes.merge(msgId, strikesNow, Math::max) >= ALARM_STRIKES) {
+        if (strikes.raise(msgId, strikesNow) >= ALARM_STRIKES) {
             oftenStruck.add(msgId);
         }
     }
 
     /** Empty if the message is not doubted. */
     OptionalInt strikes(long msgId) {
-        Integer known = strikes.get(msgId);
-        return known == null ? OptionalInt.empty() : OptionalInt.of(known);
+        int known = (int) strikes.getOrDefault(msgId, -1);
+        return known < 0 ? OptionalInt.empty() : OptionalInt.of(known);
     }
 
     Optional<String> oftenStruck() {
         return oftenStruck.stream()
                 .findFirst()
-                .map(msgId -> "Message " + msgId + " was the oldest open delivery of " + strikes.get(msgId)
+                .map(msgId -> "Message " + msgId + " was the oldest open delivery of " + strikes.getOrDefault(msgId, 0)
                         + " lost connections");
     }
 
@@ -66,7 +67,7 @@ final class RemoteNotes {
 
     void forget(long msgId) {
         suspects.remove(msgId);
-        if (strikes.remove(msgId) != null) {
+        if (strikes.remove(msgId)) {
             oftenStruck.remove(msgId);
         }
         refusals.remove(msgId);

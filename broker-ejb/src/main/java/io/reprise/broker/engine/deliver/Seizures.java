@@ -1,6 +1,8 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.model.delivery.DeathReason;
 import java.util.List;
 
 /**
@@ -78,23 +80,61 @@ public final class Seizures {
     }
 
     /** Seized messages that have died and can go nowhere: they stay, out of everybody's reach, until {@link #releaseHeld}. */
-    public void hold(List<Long> msgIds) {
+    void hold(List<MessageSlot> messages, DeathReason reason) {
         synchronized (monitor) {
-            msgIds.forEach(monitor.places()::holdSeized);
+            messages.forEach(slot -> monitor.places().holdSeized(slot, reason));
         }
     }
 
     /**
-     * Dead messages that could go nowhere are offered again, if there are consumers: whoever takes one finds out whether it can go
-     * now. With none they stay held, and show it.
+     * Offers the held dead messages that can now be moved or delivered. Those at the delivery limit stay held while there is no
+     * consumer, because only a consumer would move them.
      */
-    void releaseHeld() {
-        boolean any;
+    void releaseHeld(DeadLetterRoom room) {
+        boolean released;
         synchronized (monitor) {
-            any = monitor.flows().size() > 0 && monitor.places().outOfReach().holdsDead();
+            released = monitor.places().releaseDead(DeathReason.TTL, room, 0);
+            if (monitor.flows().size() > 0) {
+                released |= monitor.places().releaseDead(DeathReason.REDELIVERY, room, highestDeliveryLimit());
+            }
         }
-        if (any) {
-            monitor.changeForAll(() -> monitor.places().releaseDead());
+        if (released) {
+            monitor.changeForAll(() -> {});
+        }
+    }
+
+    private int highestDeliveryLimit() {
+        return monitor.flows().all().stream()
+                .mapToInt(flow -> flow.policy().maxDeliveries())
+                .map(limit -> limit == 0 ? Integer.MAX_VALUE : limit)
+                .max()
+                .orElse(0);
+    }
+
+    /** Holds a seized message that cannot be read. */
+    public void holdDamaged(long msgId) {
+        synchronized (monitor) {
+            monitor.places().holdDamaged(msgId);
+        }
+    }
+
+    boolean holdsDead() {
+        synchronized (monitor) {
+            return monitor.places().outOfReach().holdsDead();
+        }
+    }
+
+    /** Whether the message has expired and waits for room on the dead message queue. */
+    public boolean isHeldExpired(long msgId) {
+        synchronized (monitor) {
+            return monitor.places().outOfReach().dead(DeathReason.TTL).contains(msgId);
+        }
+    }
+
+    /** Returns a token that is replaced whenever {@link #isHeldExpired} becomes false for a message. */
+    public Object heldExpiredVersion() {
+        synchronized (monitor) {
+            return monitor.places().outOfReach().dead(DeathReason.TTL).version();
         }
     }
 }

@@ -7,6 +7,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class SelectiveClaim {
     private static final System.Logger LOG = SafeLogger.of(SelectiveClaim.class);
+
+    /** Read regardless of the time-out, so that even the shortest receive makes progress. */
+    private static final int MIN_MESSAGES = 32;
 
     private final EndpointDispatch dispatch;
     private final EngineSession session;
@@ -28,13 +32,17 @@ final class SelectiveClaim {
     }
 
     /**
-     * Takes it; {@link FreeMessages#NONE} if there is none now. Looks through all that its flow has not seen yet, however long that
-     * takes, unless the session ends.
+     * Takes it; {@link FreeMessages#NONE} if there is none now. The search ends early once {@code timedOut} is true,
+     * and the next one continues from there.
      */
-    long claim() {
-        while (!session.isOver()) {
+    long claim(BooleanSupplier timedOut) {
+        for (long read = 0; !session.isOver() && (read < MIN_MESSAGES || !timedOut.getAsBoolean()); read++) {
             long msgId = dispatch.handOver().peek(session, scan);
             if (msgId == FreeMessages.NONE) {
+                if (scan.usesIndex()) {
+                    // The index may have excluded the message since this session was signalled for it.
+                    dispatch.handOver().passOn();
+                }
                 return FreeMessages.NONE;
             }
             if (!isWanted(msgId)) {
@@ -49,6 +57,9 @@ final class SelectiveClaim {
     /** One that is gone or damaged counts as wanted: who takes it finds out, and holds it [LOG.md L11]. */
     private boolean isWanted(long msgId) {
         Read read = read(msgId);
+        if (read != null && scan.usesIndex()) {
+            dispatch.handOver().index(msgId, read.message());
+        }
         return read == null || scan.selector().matches(read.message(), dispatch.attempts(msgId) + 1, read.death());
     }
 

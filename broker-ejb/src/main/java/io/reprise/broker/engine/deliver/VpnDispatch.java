@@ -22,11 +22,13 @@ import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.traffic.Meter;
 import io.reprise.broker.engine.traffic.Traffic;
+import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.Statistic;
 import io.reprise.broker.model.replay.ReplayFailure;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +44,9 @@ public final class VpnDispatch {
     private final DispatchContext context;
     private final LockTable locks;
     private final Map<Long, EndpointDispatch> endpoints = new ConcurrentHashMap<>();
+
+    /** The endpoints that may hold dead messages, by id. */
+    private final Map<Long, Supplier<DeadLetterRoom>> holding = new ConcurrentHashMap<>();
     /** What deleted endpoints have counted; guarded by itself. */
     private final DispatchCounters gone = new DispatchCounters();
     /** Held while an entry is applied. Taken before any {@link DispatchMonitor}, and never held across I/O. */
@@ -114,9 +119,25 @@ public final class VpnDispatch {
         return dispatch;
     }
 
-    /** Dead messages that had nowhere to go are offered again: now there may be room for them. */
+    /** Holds seized messages that could not be dead-lettered, until {@link #releaseHeld} finds room for them. */
+    public void hold(
+            EndpointDispatch on, List<MessageSlot> messages, DeathReason reason, Supplier<DeadLetterRoom> room) {
+        if (!messages.isEmpty()) {
+            on.seizures().hold(messages, reason);
+            holding.put(on.config().id(), room);
+        }
+    }
+
+    /** Offers the held dead messages that can now be moved or delivered. */
     public void releaseHeld() {
-        endpoints.values().forEach(dispatch -> dispatch.seizures().releaseHeld());
+        holding.forEach((endpointId, room) -> {
+            EndpointDispatch on = endpoints.get(endpointId);
+            if (on != null) {
+                on.seizures().releaseHeld(room.get());
+            }
+            holding.computeIfPresent(
+                    endpointId, (id, latest) -> on != null && on.seizures().holdsDead() ? latest : null);
+        });
     }
 
     /** Wakes all waiting sessions after a pause in which nothing could be presented. */

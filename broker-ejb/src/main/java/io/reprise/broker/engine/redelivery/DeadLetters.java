@@ -6,6 +6,7 @@ import io.reprise.broker.engine.commit.LastValue;
 import io.reprise.broker.engine.commit.Overflow;
 import io.reprise.broker.engine.commit.PartitionKey;
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.DeadLetterRoom;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.RecentFailures;
 import io.reprise.broker.engine.deliver.VpnDispatch;
@@ -22,7 +23,9 @@ import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.endpoint.OverflowPolicy;
 import io.reprise.broker.model.management.RetryObstacle;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +59,8 @@ final class DeadLetters {
         }
         EndpointConfig target = target(on);
         // An expired copy for an MQTT subscriber is deleted [MQTT-3.3.2-5].
-        if (isDeleted(on, target, slot) || (reason == DeathReason.TTL && EndpointName.isMqtt(on.name()))) {
+        if (isDeleted(on, target, slot.dmqEligible())
+                || (reason == DeathReason.TTL && EndpointName.isMqtt(on.name()))) {
             if (reason == DeathReason.ADMIN) {
                 return false;
             }
@@ -127,6 +131,36 @@ final class DeadLetters {
         return null;
     }
 
+    /** Holds seized messages for which {@link #die} returned false. */
+    void hold(EndpointDispatch on, List<MessageSlot> messages, DeathReason reason) {
+        dispatch.hold(on, messages, reason, () -> room(on.config()));
+    }
+
+    /** Estimates what {@link #die} would accept. Any thread may call this. */
+    private DeadLetterRoom room(EndpointConfig on) {
+        EndpointConfig target = target(on);
+        if (isDeleted(on, target, true)) {
+            return new DeadLetterRoom(Long.MAX_VALUE, Long.MAX_VALUE, true);
+        }
+        boolean deletesIneligible = isDeleted(on, target, false);
+        return target == null || target.id() == on.id()
+                ? new DeadLetterRoom(-1, 0, deletesIneligible)
+                : new DeadLetterRoom(freeBytes(target), target.settings().maxMsgSizeBytes(), deletesIneligible);
+    }
+
+    private long freeBytes(EndpointConfig target) {
+        EndpointDispatch there = dispatch.endpoint(target.id());
+        EndpointSettings settings = target.settings();
+        if (there == null || !settings.ingressEnabled()) {
+            return -1;
+        }
+        if (settings.isLastValueQueue() || there.durable().replay().state().holdsBack()) {
+            return Long.MAX_VALUE;
+        }
+        boolean makesRoom = settings.overflowPolicy() == OverflowPolicy.DISCARD_OLD && there.canDiscard();
+        return settings.maxSpoolBytes() - (makesRoom ? 0 : there.durable().sizeBytes());
+    }
+
     private void place(MessageSlot moved, Draft draft) {
         LastValue.place(moved, draft.state(), directory, draft);
     }
@@ -138,10 +172,10 @@ final class DeadLetters {
                 : directory.byName(EndpointKind.QUEUE, name.get().text());
     }
 
-    private static boolean isDeleted(EndpointConfig on, @Nullable EndpointConfig target, MessageSlot slot) {
+    private static boolean isDeleted(EndpointConfig on, @Nullable EndpointConfig target, boolean eligible) {
         EndpointSettings settings = on.settings();
         return settings.deadMsgQueue().isEmpty()
-                || !slot.dmqEligible() && (settings.respectDmqEligibleEnabled() || target == null);
+                || !eligible && (settings.respectDmqEligibleEnabled() || target == null);
     }
 
     /** Why an endpoint does not take it, for people; null if it does, and then its oldest may have to go for that. */

@@ -24,7 +24,7 @@ final class DeathOperation extends Operation {
     private final DeathReason reason;
     private final int failureBytes;
     /** Those that could go nowhere; written by the committer, read by it when the operation is settled. */
-    private final List<Long> held = new ArrayList<>();
+    private final List<MessageSlot> held = new ArrayList<>();
 
     DeathOperation(EndpointDispatch seizedFrom, List<MessageSlot> messages, DeathReason reason, VpnCore core) {
         super(core.timeoutMillis());
@@ -45,9 +45,9 @@ final class DeathOperation extends Operation {
     /** What has died is held; what was only to make room, or to go as an administrator wished, is as it was. */
     private void stay() {
         if (reason == DeathReason.REDELIVERY || reason == DeathReason.TTL) {
-            seizedFrom.seizures().hold(held);
+            deadLetters.hold(seizedFrom, held, reason);
         } else {
-            seizedFrom.seizures().restore(held);
+            seizedFrom.seizures().restore(held.stream().map(MessageSlot::msgId).toList());
         }
     }
 
@@ -75,7 +75,7 @@ final class DeathOperation extends Operation {
             if (deadLetters.die(ref, slot, reason, deliveries, seizedFrom.failures(), draft)) {
                 gone++;
             } else {
-                held.add(slot.msgId());
+                held.add(slot);
             }
         }
         draft.include(this, new Stored(0, gone));

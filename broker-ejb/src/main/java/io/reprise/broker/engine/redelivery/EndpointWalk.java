@@ -1,11 +1,13 @@
 package io.reprise.broker.engine.redelivery;
 
+import io.reprise.broker.engine.deliver.IdSearch;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where a browser stands in a backlog, and the page of it that comes next: the highest priority first, within it in the order of ids.
@@ -15,10 +17,12 @@ final class EndpointWalk {
     private static final int PAGE = 256;
 
     private final long endpointId;
+    private final @Nullable IdSearch search;
     private int priority = Lanes.PRIORITIES - 1;
     private long lastMsgId;
 
-    EndpointWalk(long endpointId) {
+    EndpointWalk(long endpointId, @Nullable IdSearch search) {
+        this.search = search;
         this.endpointId = endpointId;
     }
 
@@ -28,7 +32,7 @@ final class EndpointWalk {
      * @param isCopy whether a replay has put it there: it expires as is said here, else as its slot says
      * @param expirationMillis of a copy, milliseconds of the epoch; 0 = never
      */
-    record Step(int priority, long msgId, int attempts, boolean isCopy, long expirationMillis) {}
+    record Step(int lane, long msgId, int attempts, boolean isCopy, long expirationMillis) {}
 
     /** The steps after where it stands; empty if there are none, or no endpoint any more. */
     List<Step> page(VpnState state) {
@@ -45,17 +49,28 @@ final class EndpointWalk {
     }
 
     void passed(Step step) {
-        priority = step.priority();
+        priority = Lanes.priority(step.lane());
         lastMsgId = step.msgId();
     }
 
-    private static List<Step> page(EndpointState endpoint, int priority, long after) {
+    private List<Step> page(EndpointState endpoint, int priority, long after) {
+        if (search == null) {
+            return scan(endpoint, priority, after);
+        }
+        long indexedTo = search.indexedTo(priority);
+        List<Long> hits = search.hits(priority, after, indexedTo, PAGE);
+        return hits.isEmpty()
+                ? scan(endpoint, priority, Math.max(after, indexedTo))
+                : hits.stream().map(msgId -> step(endpoint, priority, msgId)).toList();
+    }
+
+    private static List<Step> scan(EndpointState endpoint, int priority, long after) {
         List<Step> steps = new ArrayList<>();
         for (int lane : endpoint.laneNumbers()) {
             if (Lanes.priority(lane) == priority) {
                 int most = steps.size() + PAGE;
                 endpoint.forEachInLane(lane, after + 1, msgId -> {
-                    steps.add(step(endpoint, priority, msgId));
+                    steps.add(step(endpoint, lane, msgId));
                     return steps.size() < most;
                 });
             }
@@ -64,8 +79,8 @@ final class EndpointWalk {
         return steps.size() > PAGE ? List.copyOf(steps.subList(0, PAGE)) : steps;
     }
 
-    private static Step step(EndpointState endpoint, int priority, long msgId) {
+    private static Step step(EndpointState endpoint, int lane, long msgId) {
         return new Step(
-                priority, msgId, endpoint.attempts(msgId), endpoint.isCopy(msgId), endpoint.expirationMillis(msgId));
+                lane, msgId, endpoint.attempts(msgId), endpoint.isCopy(msgId), endpoint.expirationMillis(msgId));
     }
 }

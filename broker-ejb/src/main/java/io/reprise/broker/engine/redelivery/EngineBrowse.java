@@ -1,6 +1,8 @@
 package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.IdSearch;
 import io.reprise.broker.engine.deliver.StoredContent;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.redelivery.EndpointWalk.Step;
@@ -15,10 +17,11 @@ import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A browser: pages of ids from the state, each message read when it is asked for. It knows nothing of dispatch, so that it can't be in
+ * A browser: pages of ids from the state, each message read when it is asked for. It claims no messages, so that it can't be in
  * anybody's way. One thread at a time.
  */
 final class EngineBrowse implements Browse {
@@ -28,6 +31,7 @@ final class EngineBrowse implements Browse {
     private final long originBits;
     private final long endpointId;
     private final @Nullable Selector selector;
+    private final @Nullable IdSearch search;
     private final EndpointWalk walk;
     private final ArrayDeque<Step> page = new ArrayDeque<>();
 
@@ -36,7 +40,10 @@ final class EngineBrowse implements Browse {
         this.originBits = originBits;
         this.endpointId = endpointId;
         this.selector = selector;
-        this.walk = new EndpointWalk(endpointId);
+        Set<String> ids = selector == null ? Set.of() : selector.requiredIds();
+        EndpointDispatch dispatch = core.dispatch().endpoint(endpointId);
+        this.search = ids.isEmpty() || dispatch == null ? null : dispatch.search(ids);
+        this.walk = new EndpointWalk(endpointId, search);
     }
 
     /** A message that is looked at. */
@@ -54,7 +61,7 @@ final class EngineBrowse implements Browse {
     public @Nullable StoredMessage next() {
         Step step = nextStep();
         while (step != null) {
-            Browsed message = readable(step);
+            Browsed message = visit(step);
             page.remove();
             walk.passed(step);
             if (message != null && isWanted(message)) {
@@ -63,6 +70,15 @@ final class EngineBrowse implements Browse {
             step = nextStep();
         }
         return null;
+    }
+
+    private @Nullable Browsed visit(Step step) {
+        if (search == null) {
+            return readable(step);
+        }
+        Browsed read = search.excludes(step.msgId()) ? null : readable(step);
+        search.visited(step.lane(), step.msgId(), read == null ? null : read.message());
+        return read;
     }
 
     private boolean isWanted(Browsed message) {

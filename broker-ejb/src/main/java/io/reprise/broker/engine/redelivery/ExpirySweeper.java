@@ -13,6 +13,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +36,24 @@ public final class ExpirySweeper implements Duty {
     /** When the earliest of those looked at last expires, by lane, milliseconds: until then there is nothing to look for. */
     private final Map<LaneKey, Long> nextLooks = new HashMap<>();
 
+    private final Map<LaneKey, HeldPrefix> heldPrefixes = new HashMap<>();
+
     public ExpirySweeper(VpnCore core, InstantSource clock) {
         this.core = core;
         this.clock = clock;
     }
 
     private record LaneKey(long endpointId, int lane) {}
+
+    /** The expired messages at the start of a lane that are held, and which a sweep therefore skips. */
+    private static final class HeldPrefix {
+        final Object version;
+        long lastMsgId;
+
+        HeldPrefix(Object version) {
+            this.version = version;
+        }
+    }
 
     /** What one look at a page of a lane found. */
     private record Page(List<MessageSlot> seized, int expired, long nextExpiryMillis, long lastMsgId) {}
@@ -50,10 +63,25 @@ public final class ExpirySweeper implements Duty {
         long nowMillis = clock.millis();
         List<LaneKey> lanes = core.atBoundary(ExpirySweeper::expiringLanes);
         nextLooks.keySet().retainAll(lanes);
+        heldPrefixes.keySet().retainAll(new HashSet<>(lanes));
         for (LaneKey lane : lanes) {
-            if (nextLooks.getOrDefault(lane, 0L) <= nowMillis) {
-                nextLooks.put(lane, sweep(lane, nowMillis));
+            EndpointDispatch dispatch = core.dispatch().endpoint(lane.endpointId());
+            if (dispatch != null) {
+                sweepIfDue(dispatch, lane, nowMillis);
             }
+        }
+    }
+
+    private void sweepIfDue(EndpointDispatch dispatch, LaneKey lane, long nowMillis) {
+        Object version = dispatch.seizures().heldExpiredVersion();
+        HeldPrefix held = heldPrefixes.get(lane);
+        if (held == null || held.version != version) {
+            held = new HeldPrefix(version);
+            heldPrefixes.put(lane, held);
+            nextLooks.remove(lane);
+        }
+        if (nextLooks.getOrDefault(lane, 0L) <= nowMillis) {
+            nextLooks.put(lane, sweep(dispatch, lane, held, nowMillis));
         }
     }
 
@@ -70,12 +98,17 @@ public final class ExpirySweeper implements Duty {
     }
 
     /** Removes what has expired at the head of a lane; when to look at it again, milliseconds of the epoch. */
-    private long sweep(LaneKey lane, long nowMillis) {
-        EndpointDispatch dispatch = core.dispatch().endpoint(lane.endpointId());
-        long from = 0;
+    private long sweep(EndpointDispatch dispatch, LaneKey lane, HeldPrefix held, long nowMillis) {
+        long from = held.lastMsgId + 1;
         long nextLookMillis = nowMillis + LONGEST_REST_MILLIS;
-        while (dispatch != null) {
-            Page page = look(dispatch, lane, idsFrom(lane, from), nowMillis);
+        while (true) {
+            List<Long> msgIds = idsFrom(lane, from);
+            if (from == held.lastMsgId + 1) {
+                msgIds.stream()
+                        .takeWhile(dispatch.seizures()::isHeldExpired)
+                        .forEachOrdered(msgId -> held.lastMsgId = msgId);
+            }
+            Page page = look(dispatch, msgIds, nowMillis);
             if (!page.seized().isEmpty() && !remove(dispatch, page.seized())) {
                 return nowMillis;
             }
@@ -91,7 +124,6 @@ public final class ExpirySweeper implements Duty {
             }
             from = page.lastMsgId() + 1;
         }
-        return nowMillis;
     }
 
     private boolean remove(EndpointDispatch dispatch, List<MessageSlot> expired) {
@@ -110,10 +142,13 @@ public final class ExpirySweeper implements Duty {
                 .orElse(List.of()));
     }
 
-    private Page look(EndpointDispatch dispatch, LaneKey lane, List<Long> msgIds, long nowMillis) {
+    private Page look(EndpointDispatch dispatch, List<Long> msgIds, long nowMillis) {
         Map<AckRef, MessageSlot> expired = new LinkedHashMap<>();
         long nextExpiryMillis = Long.MAX_VALUE;
         for (long msgId : msgIds) {
+            if (dispatch.seizures().isHeldExpired(msgId)) {
+                continue;
+            }
             AckRef asLookedAt = dispatch.ref(msgId, 0);
             MessageSlot slot = core.reader().slot(msgId);
             long expirationMillis = slot == null ? 0 : dispatch.placement(slot).expirationMillis();

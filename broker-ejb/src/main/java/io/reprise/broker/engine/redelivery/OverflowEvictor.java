@@ -143,7 +143,7 @@ public final class OverflowEvictor implements Duty {
                 seized.add(msgId);
                 MessageSlot slot = core.reader().slot(msgId);
                 if (slot == null) {
-                    dispatch.seizures().hold(List.of(msgId));
+                    dispatch.seizures().holdDamaged(msgId);
                 } else {
                     slots.add(slot);
                     bytes += slot.sizeBytes();

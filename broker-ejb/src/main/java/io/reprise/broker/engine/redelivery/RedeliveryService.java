@@ -29,9 +29,9 @@ public class RedeliveryService extends Feature<Redelivery> implements Redelivery
                 core, epoch.background(), "overflow of VPN '" + core.store().vpn() + "'");
         core.dispatch().onOverflow(evictor::wake);
         return List.of(
+                epoch.schedule("held dead messages", core.dispatch()::releaseHeld),
                 epoch.schedule("expiry", new ExpirySweeper(core, core.clock())),
                 epoch.schedule("overflow", evictor),
-                epoch.schedule("held dead messages", core.dispatch()::releaseHeld),
                 epoch.schedule("delayed messages", core.dispatch()::offerDue),
                 () -> core.dispatch().onOverflow(endpointId -> {}));
     }

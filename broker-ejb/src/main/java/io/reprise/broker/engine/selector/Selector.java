@@ -5,6 +5,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.selector.Expression;
 import io.reprise.broker.model.selector.SelectorParser;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +58,11 @@ public final class Selector {
         } catch (StackOverflowError e) {
             return false;
         }
+    }
+
+    /** Returns ids of which every match has one as its correlation id or message id; empty if the selector requires none. */
+    public Set<String> requiredIds() {
+        return expression.requiredValues(Set.of("JMSCorrelationID", "JMSMessageID"));
     }
 
     public String text() {

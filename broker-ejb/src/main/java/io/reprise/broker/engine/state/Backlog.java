@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.state;
 
+import io.reprise.broker.engine.collection.LaneBounds;
 import io.reprise.broker.engine.state.UnitKey.ChunkKey;
 import io.reprise.broker.engine.state.UnitKey.NoteKey;
 import java.util.Map;
@@ -13,11 +14,16 @@ import org.jspecify.annotations.Nullable;
  * L14, L22]. Not thread-safe: the committer's.
  */
 final class Backlog {
+    /** Up to this many lanes are searched one by one. A partitioned queue has a lane per partition. */
+    private static final int FEW_LANES = 8;
+
     final int number;
     private final long endpointId;
     private final TreeMap<Integer, Lane> lanes = new TreeMap<>();
     private final Notes notes;
     private final Consumer<UnitKey> dirty;
+    private @Nullable LaneBounds bounds;
+    private long messages;
 
     Backlog(long endpointId, int number, Consumer<UnitKey> dirty) {
         this.endpointId = endpointId;
@@ -27,24 +33,30 @@ final class Backlog {
     }
 
     long messages() {
-        long sum = 0;
-        for (Lane lane : lanes.values()) {
-            sum += lane.size();
-        }
-        return sum;
+        return messages;
     }
 
     boolean contains(long msgId) {
-        for (Lane lane : lanes.values()) {
-            if (lane.contains(msgId)) {
-                return true;
+        return laneOf(msgId) != LaneBounds.NONE;
+    }
+
+    private int laneOf(long msgId) {
+        if (bounds != null) {
+            return bounds.find(msgId, lane -> lane(lane).contains(msgId));
+        }
+        for (Map.Entry<Integer, Lane> lane : lanes.entrySet()) {
+            if (lane.getValue().contains(msgId)) {
+                return lane.getKey();
             }
         }
-        return false;
+        return LaneBounds.NONE;
     }
 
     /** The lowest id; 0 if empty. */
     long firstMsgId() {
+        if (bounds != null) {
+            return Math.max(0, bounds.first());
+        }
         long first = Long.MAX_VALUE;
         for (Lane lane : lanes.values()) {
             first = lane.size() == 0 ? first : Math.min(first, lane.first());
@@ -54,6 +66,9 @@ final class Backlog {
 
     /** The highest id; 0 if empty. */
     long lastMsgId() {
+        if (bounds != null) {
+            return Math.max(0, bounds.last());
+        }
         long last = 0;
         for (Lane lane : lanes.values()) {
             last = lane.size() == 0 ? last : Math.max(last, lane.last());
@@ -89,20 +104,18 @@ final class Backlog {
 
     /** By how much that made it grow: it may be there already, or be known to be gone. */
     long place(int lane, long msgId, long commitNo) {
-        Lane in = lanes.computeIfAbsent(lane, none -> new Lane());
+        Lane in = lane(lane);
         long before = in.size();
         in.add(msgId, commitNo, base -> dirtyChunk(lane, base));
+        resized(lane, in.size() - before);
         return in.size() - before;
     }
 
     boolean remove(long msgId, long commitNo) {
-        boolean removed = false;
-        for (Map.Entry<Integer, Lane> lane : lanes.entrySet()) {
-            int inLane = lane.getKey();
-            if (lane.getValue().remove(msgId, commitNo, base -> dirtyChunk(inLane, base))) {
-                removed = true;
-                break;
-            }
+        int lane = laneOf(msgId);
+        boolean removed = lane != LaneBounds.NONE && lane(lane).remove(msgId, commitNo, base -> dirtyChunk(lane, base));
+        if (removed) {
+            resized(lane, -1);
         }
         notes.drop(msgId, commitNo);
         return removed;
@@ -118,7 +131,8 @@ final class Backlog {
     }
 
     void loadChunk(int lane, Chunk chunk) {
-        lanes.computeIfAbsent(lane, none -> new Lane()).load(chunk);
+        lane(lane).load(chunk);
+        resized(lane, chunk.cardinality());
     }
 
     @Nullable
@@ -129,5 +143,29 @@ final class Backlog {
 
     private void dirtyChunk(int lane, long base) {
         dirty.accept(new ChunkKey(endpointId, number, lane, base));
+    }
+
+    private Lane lane(int lane) {
+        return lanes.computeIfAbsent(lane, none -> new Lane());
+    }
+
+    private void resized(int lane, long added) {
+        messages += added;
+        if (bounds != null) {
+            updateBounds(bounds, lane);
+        } else if (lanes.size() > FEW_LANES) {
+            LaneBounds all = new LaneBounds();
+            forEachLane(each -> updateBounds(all, each));
+            bounds = all;
+        }
+    }
+
+    private void updateBounds(LaneBounds all, int lane) {
+        Lane ids = lane(lane);
+        if (ids.size() == 0) {
+            all.remove(lane);
+        } else {
+            all.put(lane, ids.first(), ids.last());
+        }
     }
 }

@@ -173,7 +173,7 @@ final class Backlogs {
 
     Map<Long, Integer> liveAliasesByRoot() {
         Map<Long, Integer> aliases = new HashMap<>();
-        backlogs.forEach((number, backlog) -> backlog.notes().all().forEach((msgId, note) -> {
+        backlogs.forEach((number, backlog) -> backlog.notes().forEach((msgId, note) -> {
             if (note.rootMsgId() != 0 && contains(Role.LIVE, number, msgId)) {
                 aliases.merge(note.rootMsgId(), 1, Integer::sum);
             }
@@ -184,7 +184,7 @@ final class Backlogs {
     void forEachPresented(PresentedVisitor each) {
         backlogs.forEach((number, backlog) -> {
             if (roles.of(number) != null) {
-                backlog.notes().all().forEach((msgId, note) -> {
+                backlog.notes().forEach((msgId, note) -> {
                     if (note.presented() > 0) {
                         each.visit(number, msgId, note.presented());
                     }

@@ -12,13 +12,18 @@ import java.util.TreeSet;
  * crash must begin at the oldest of these [LOG.md L15]. The committer's; not thread-safe.
  */
 final class DirtyUnits {
+    private final DirtyNotes notes = new DirtyNotes();
     private Map<UnitKey, Long> dirty = new LinkedHashMap<>();
     private Map<UnitKey, Long> writing = Map.of();
     /** Blocks of the entry index that have no row yet. They are few and written first: each holds the fold back to its own first entry. */
     private final TreeSet<Long> newBlocks = new TreeSet<>();
 
     void mark(UnitKey key, long commitNo) {
-        dirty.putIfAbsent(key, commitNo);
+        if (key instanceof UnitKey.NoteKey note) {
+            notes.mark(note, commitNo);
+        } else {
+            dirty.putIfAbsent(key, commitNo);
+        }
     }
 
     /** A block of the entry index has filled. */
@@ -38,11 +43,13 @@ final class DirtyUnits {
         newBlocks.forEach(first -> writing.put(new BlockKey(first), first));
         newBlocks.clear();
         for (Map.Entry<UnitKey, Long> unit : dirty.entrySet()) {
+            notes.takeBefore(unit.getValue(), writing, max);
             if (writing.size() >= max) {
                 break;
             }
             writing.putIfAbsent(unit.getKey(), unit.getValue());
         }
+        notes.takeBefore(Long.MAX_VALUE, writing, max);
         writing.keySet().forEach(dirty::remove);
         return new ArrayList<>(writing.keySet());
     }
@@ -70,12 +77,13 @@ final class DirtyUnits {
     /** The commit that the oldest difference dates from, not counting what was taken; {@code none} if there is no other. */
     long oldest(long none) {
         long oldest = newBlocks.isEmpty() ? none : Math.min(none, newBlocks.first());
+        oldest = Math.min(oldest, notes.oldestCommitNo());
         return dirty.isEmpty()
                 ? oldest
                 : Math.min(oldest, dirty.values().iterator().next());
     }
 
     int size() {
-        return dirty.size() + newBlocks.size();
+        return dirty.size() + notes.size() + newBlocks.size();
     }
 }

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.state;
 
-import java.util.HashMap;
-import java.util.Map;
+import io.reprise.broker.engine.collection.PackedTable;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
  * its own did [LOG.md L15]. Not thread-safe: the committer's.
  */
 final class Notes {
-    private final Map<Long, Note> notes = new HashMap<>();
+    private final PackedTable notes = new PackedTable(1);
     private final LongConsumer dirty;
 
     /** @param dirty told the message whose note changed */
@@ -19,15 +19,24 @@ final class Notes {
     }
 
     void load(long msgId, Note note) {
-        notes.put(msgId, note);
+        notes.put(
+                msgId,
+                note.attempts(),
+                note.presented(),
+                note.delayedUntilMillis(),
+                note.rootMsgId(),
+                note.expirationMillis(),
+                note.doubt(),
+                note.asOf());
     }
 
     Note of(long msgId) {
-        return notes.isEmpty() ? Note.NONE : notes.getOrDefault(msgId, Note.NONE);
+        long[] row = notes.isEmpty() ? null : notes.get(msgId);
+        return row == null ? Note.NONE : note(row);
     }
 
-    Map<Long, Note> all() {
-        return notes;
+    void forEach(BiConsumer<Long, Note> visitor) {
+        notes.forEach(row -> visitor.accept(row[0], note(row)));
     }
 
     void change(long msgId, long commitNo, UnaryOperator<Note> by) {
@@ -39,17 +48,19 @@ final class Notes {
         if (after.isPlain()) {
             notes.remove(msgId);
         } else {
-            notes.put(msgId, after);
+            load(msgId, after);
         }
         dirty.accept(msgId);
     }
 
     /** The message is gone. */
     void drop(long msgId, long commitNo) {
-        Note note = notes.get(msgId);
-        if (note != null && commitNo > note.asOf()) {
-            notes.remove(msgId);
+        if (!notes.isEmpty() && commitNo > of(msgId).asOf() && notes.remove(msgId) != null) {
             dirty.accept(msgId);
         }
+    }
+
+    private static Note note(long[] row) {
+        return new Note((int) row[1], (int) row[2], row[3], row[4], row[5], (int) row[6], row[7]);
     }
 }

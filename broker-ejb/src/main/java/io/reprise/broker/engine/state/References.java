@@ -1,14 +1,13 @@
 package io.reprise.broker.engine.state;
 
+import io.reprise.broker.engine.collection.PackedMap;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
 import io.reprise.broker.engine.log.Effect.Opened;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -18,7 +17,7 @@ import java.util.Set;
 final class References {
     private final EntryIndex entries = new EntryIndex();
     /** Messages whose bodies moved ones have, and how many of those there are. */
-    private final Map<Long, Integer> roots = new HashMap<>();
+    private final PackedMap roots = new PackedMap();
 
     /** The entries of the log; any thread. */
     EntryIndex entries() {
@@ -81,7 +80,7 @@ final class References {
     /** A moved message has this one's body; 0 = none. */
     void referRoot(long rootMsgId) {
         if (rootMsgId != 0) {
-            roots.merge(rootMsgId, 1, Integer::sum);
+            roots.put(rootMsgId, roots.getOrDefault(rootMsgId, 0) + 1);
             entries.refer(rootMsgId);
         }
     }
@@ -90,7 +89,12 @@ final class References {
     void release(long msgId, long rootMsgId) {
         entries.release(msgId);
         if (rootMsgId != 0) {
-            roots.computeIfPresent(rootMsgId, (root, moved) -> moved == 1 ? null : moved - 1);
+            long moved = roots.getOrDefault(rootMsgId, 0);
+            if (moved > 1) {
+                roots.put(rootMsgId, moved - 1);
+            } else {
+                roots.remove(rootMsgId);
+            }
             entries.release(rootMsgId);
         }
     }

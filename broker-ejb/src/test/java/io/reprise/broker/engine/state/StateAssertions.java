@@ -141,7 +141,6 @@ final class StateAssertions {
         Map<List<Long>, Integer> lanes = new HashMap<>();
         for (Backlog backlog : endpoint.backlogs()) {
             backlog.notes()
-                    .all()
                     .forEach((msgId, note) -> notes.put(List.of((long) backlog.number, msgId), asIfNeverLoaded(note)));
             backlog.forEach((lane, msgId) -> lanes.put(List.of((long) backlog.number, msgId), lane));
         }

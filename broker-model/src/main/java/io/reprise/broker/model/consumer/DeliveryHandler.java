@@ -20,6 +20,11 @@ public interface DeliveryHandler {
     /** There is credit, but no message is available. */
     default void onIdle() {}
 
+    /** Whether a client's receive has timed out. A selector's long search is then interrupted by {@link #onIdle}. */
+    default boolean isOverdue() {
+        return false;
+    }
+
     /** How long the receiver keeps its thread after {@link #onIdle}, in case another message arrives. */
     default Duration linger() {
         return Duration.ZERO;

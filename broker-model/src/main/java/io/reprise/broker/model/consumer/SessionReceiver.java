@@ -14,12 +14,16 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The one consumer loop: takes messages from a session while there is credit. */
 final class SessionReceiver implements Receiver {
     /** After this many deliveries with credit to spare, other tasks of the executor get a turn. */
     private static final int BATCH_MESSAGES = 256;
+
+    /** A client that does not wait also drains or is overdue, and should still find its message in a moderate backlog. */
+    private static final long MIN_SEARCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final Executor RETRY_TIMER = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
 
@@ -187,7 +191,7 @@ final class SessionReceiver implements Receiver {
 
     private @Nullable Delivery take(boolean drain) {
         waiting |= !handler.linger().isZero() && session.takeAhead(1);
-        Delivery next = session.takeNow();
+        Delivery next = session.takeNow(new SearchLimit());
         waiting |= next == null;
         if (next != null || drain || !isOpen()) {
             return next;
@@ -242,6 +246,21 @@ final class SessionReceiver implements Receiver {
         if (ended.compareAndSet(false, true)) {
             session.cancelWait();
             handler.onEnd(end);
+        }
+    }
+
+    /** Ends a selector's search when a client is waiting for the answer that there is no message. */
+    private final class SearchLimit implements BooleanSupplier {
+        private boolean started;
+        private long startNanos;
+
+        @Override
+        public boolean getAsBoolean() {
+            if (!started) {
+                started = true;
+                startNanos = System.nanoTime();
+            }
+            return System.nanoTime() - startNanos >= MIN_SEARCH_NANOS && (draining.get() || handler.isOverdue());
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.reprise.broker.model.delivery;
 
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,11 @@ public interface DeliverySession extends AutoCloseable {
     @Nullable
     default Delivery takeNow() {
         return receiveNow();
+    }
+
+    /** As {@link #takeNow()}, but a selector's search returns null once {@code timedOut} is true. The next call continues it. */
+    default @Nullable Delivery takeNow(BooleanSupplier timedOut) {
+        return takeNow();
     }
 
     /**

@@ -83,7 +83,7 @@ public final class SelectorParser {
     private Operand or() {
         Operand left = and();
         while (tokens.accept("OR")) {
-            left = left.toCondition(Operators.or(condition(left), condition(and())));
+            left = left.toCondition(Indexable.or(condition(left), condition(and())));
         }
         return left;
     }
@@ -91,7 +91,7 @@ public final class SelectorParser {
     private Operand and() {
         Operand left = equality();
         while (tokens.accept("AND")) {
-            left = left.toCondition(Operators.and(condition(left), condition(equality())));
+            left = left.toCondition(Indexable.and(condition(left), condition(equality())));
         }
         return left;
     }
@@ -111,7 +111,13 @@ public final class SelectorParser {
         if (literals && left.type() == Type.BOOLEAN && right.type() != Type.BOOLEAN) {
             throw tokens.error(operator, "TRUE and FALSE cannot be compared with a literal of another type");
         }
-        return Operators.comparison(operator.text(), equatable(left), equatable(right));
+        Expression test = Operators.comparison(operator.text(), equatable(left), equatable(right));
+        Operand field = left.type() == Type.FIELD ? left : right;
+        Operand other = left.type() == Type.FIELD ? right : left;
+        return operator.text().equals("=") && field.type() == Type.FIELD && other.type() == Type.STRING
+                ? Indexable.oneOf(
+                        test, field.start().unquoted(), Set.of(other.start().unquoted()))
+                : test;
     }
 
     private Expression isNull(Expression operand) {
@@ -153,8 +159,14 @@ public final class SelectorParser {
         if (left.type() != Type.FIELD) {
             throw tokens.error(operator, operator.text() + " needs a name alone before it");
         }
-        return Operators.testString(
-                left.expression(), operator.text().equals("LIKE") ? pattern()::matches : strings()::contains);
+        if (operator.text().equals("LIKE")) {
+            return Operators.testString(left.expression(), pattern()::matches);
+        }
+        Set<String> values = Set.copyOf(strings());
+        return Indexable.oneOf(
+                Operators.testString(left.expression(), values::contains),
+                left.start().unquoted(),
+                values);
     }
 
     private LikePattern pattern() {

@@ -15,6 +15,7 @@ final class AsyncReceive implements Receive, CompletionCallback {
     private final AsyncResponse response;
     private final int max;
     private final long deadlineMillis;
+    private final boolean waits;
     private volatile List<Held> answered = List.of();
 
     private AsyncReceive(HttpConsumer consumer, AsyncResponse response, ReceiveOrder order, long nowMillis) {
@@ -22,6 +23,7 @@ final class AsyncReceive implements Receive, CompletionCallback {
         this.response = response;
         this.max = order.max();
         this.deadlineMillis = nowMillis + order.patience().toMillis();
+        this.waits = !order.patience().isZero();
     }
 
     /** One that is told whether its answer could be written. */
@@ -39,6 +41,11 @@ final class AsyncReceive implements Receive, CompletionCallback {
     @Override
     public long deadlineMillis() {
         return deadlineMillis;
+    }
+
+    @Override
+    public boolean waits() {
+        return waits;
     }
 
     @Override

@@ -73,7 +73,7 @@ record ConsumerRelay(HttpConsumers consumers, Routing routing) {
                 consumers
                         .get(key)
                         .receive(new RelayedReceive(
-                                in.readVarInt(), consumers.clock().millis() + in.readVarLong(), result));
+                                in.readVarInt(), consumers.clock().millis(), in.readVarLong(), result));
             case LIST -> result.complete(consumer.unsettled());
             case SETTLE -> result.complete(consumer.settle(readSettlements(in)));
             case WITHDRAW -> {
@@ -101,7 +101,18 @@ record ConsumerRelay(HttpConsumers consumers, Routing routing) {
         return new SettleOrder(wanted);
     }
 
-    private record RelayedReceive(int max, long deadlineMillis, CompletableFuture<byte[]> result) implements Receive {
+    private record RelayedReceive(int max, long startMillis, long waitMillis, CompletableFuture<byte[]> result)
+            implements Receive {
+        @Override
+        public long deadlineMillis() {
+            return startMillis + waitMillis;
+        }
+
+        @Override
+        public boolean waits() {
+            return waitMillis > 0;
+        }
+
         @Override
         public void answer(List<Held> messages) {
             byte[] json = JsonText.writeObject(MessageJson.of(messages));

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,14 +104,20 @@ final class HttpConsumer implements DeliveryHandler {
 
     /** Time has passed: receives may have waited long enough. Returns at once. */
     void tick() {
-        boolean due;
-        synchronized (this) {
-            long now = clock.millis();
-            due = waiting.stream().anyMatch(receive -> receive.deadlineMillis() <= now);
-        }
-        if (due) {
+        if (hasPassedDeadline(receive -> true)) {
             request();
         }
+    }
+
+    /** A receive without a waiting time searches the whole backlog. */
+    @Override
+    public boolean isOverdue() {
+        return hasPassedDeadline(Receive::waits);
+    }
+
+    private synchronized boolean hasPassedDeadline(Predicate<Receive> which) {
+        long now = clock.millis();
+        return waiting.stream().filter(which).anyMatch(receive -> receive.deadlineMillis() <= now);
     }
 
     /** Makes the receiver call back. Without room, only the deadlines are checked. */

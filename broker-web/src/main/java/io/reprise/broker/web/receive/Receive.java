@@ -11,6 +11,9 @@ interface Receive {
     /** How long it waits, milliseconds of the epoch. */
     long deadlineMillis();
 
+    /** Whether the client allowed any waiting time. */
+    boolean waits();
+
     /** Answers with these; with none if none came in time. */
     void answer(List<Held> messages);
 

@@ -59,6 +59,11 @@ class HttpConsumersTest {
     private Receive receive(Consumer<List<Held>> onAnswer) {
         return new Receive() {
             @Override
+            public boolean waits() {
+                return true;
+            }
+
+            @Override
             public int max() {
                 return 1;
             }
@@ -120,6 +125,18 @@ class HttpConsumersTest {
         tasks.remove().run();
 
         assertThat(answered).extracting(held -> held.delivery().msgId()).containsExactly(1L);
+    }
+
+    @Test
+    void aSearchIsOverdueOnceTheWaitingTimeHasPassed() {
+        executor = task -> {};
+        HttpConsumer consumer = open();
+        consumer.receive(receive(messages -> {}));
+        assertThat(consumer.isOverdue()).isFalse();
+
+        now = Instant.ofEpochMilli(Long.MAX_VALUE);
+
+        assertThat(consumer.isOverdue()).isTrue();
     }
 
     @Test

@@ -1,0 +1,41 @@
+package io.reprise.broker.engine.collection;
+
+import java.util.Optional;
+
+/** A sorted map from long to long on a {@link PackedTable}. Allocates nothing while it is empty. Not thread-safe. */
+public final class PackedMap {
+    private final PackedTable table = new PackedTable(1);
+
+    public long getOrDefault(long key, long absent) {
+        long[] row = table.isEmpty() ? null : table.get(key);
+        return row == null ? absent : row[1];
+    }
+
+    public boolean containsKey(long key) {
+        return !table.isEmpty() && table.get(key) != null;
+    }
+
+    public void put(long key, long value) {
+        table.put(key, value);
+    }
+
+    /** Stores the value unless the key has a greater one, and returns the key's value. */
+    public long raise(long key, long value) {
+        long greater = Math.max(value, getOrDefault(key, value));
+        put(key, greater);
+        return greater;
+    }
+
+    /** Returns whether the key was present. */
+    public boolean remove(long key) {
+        return !table.isEmpty() && table.remove(key) != null;
+    }
+
+    public Optional<Long> firstKey() {
+        return Optional.ofNullable(table.first()).map(row -> row[0]);
+    }
+
+    public void clear() {
+        table.clear();
+    }
+}

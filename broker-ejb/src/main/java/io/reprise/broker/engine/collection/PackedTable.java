@@ -1,0 +1,197 @@
+package io.reprise.broker.engine.collection;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rows of numbers, sorted by their leading key columns and stored in blocks of {@link PackedColumn}s. A row takes a few bytes
+ * if it resembles its neighbours. All rows must have the same length, and a row can be passed as a key. Not thread-safe.
+ */
+public final class PackedTable {
+    private static final int MAX_BLOCK_ROWS = 500;
+
+    private final int keyColumns;
+
+    /** In key order. No block is empty. */
+    private final List<PackedColumn[]> blocks = new ArrayList<>(0);
+
+    private int size;
+
+    public PackedTable(int keyColumns) {
+        this.keyColumns = keyColumns;
+    }
+
+    public int size() {
+        return size;
+    }
+
+    public boolean isEmpty() {
+        return size == 0;
+    }
+
+    public void clear() {
+        blocks.clear();
+        size = 0;
+    }
+
+    /** Returns a copy of the row with this key, or null. */
+    public long @Nullable [] get(long... key) {
+        if (isEmpty()) {
+            return null;
+        }
+        PackedColumn[] block = blocks.get(blockOf(key));
+        int index = search(block, key);
+        return index < 0 ? null : row(block, index);
+    }
+
+    /** Returns the row with the lowest key, or null. */
+    public long @Nullable [] first() {
+        return isEmpty() ? null : row(blocks.get(0), 0);
+    }
+
+    /** Returns the first row whose key is greater than this one, or null. */
+    public long @Nullable [] higher(long... key) {
+        if (isEmpty()) {
+            return null;
+        }
+        int number = blockOf(key);
+        PackedColumn[] block = blocks.get(number);
+        int index = Math.abs(search(block, key) + 1);
+        if (index < rows(number)) {
+            return row(block, index);
+        }
+        return number + 1 < blocks.size() ? row(blocks.get(number + 1), 0) : null;
+    }
+
+    /** Adds a row, or replaces the row with the same key. */
+    public void put(long... row) {
+        if (isEmpty()) {
+            PackedColumn[] only = new PackedColumn[row.length];
+            Arrays.setAll(only, column -> new PackedColumn(row[column]));
+            blocks.add(only);
+            size = 1;
+            return;
+        }
+        int number = blockOf(row);
+        PackedColumn[] block = blocks.get(number);
+        int index = search(block, row);
+        if (index < 0) {
+            insert(number, -index - 1, row);
+        } else {
+            for (int column = keyColumns; column < row.length; column++) {
+                block[column].set(index, row[column]);
+            }
+        }
+    }
+
+    /** Removes the row with this key and returns it, or null. */
+    public long @Nullable [] remove(long... key) {
+        if (isEmpty()) {
+            return null;
+        }
+        int number = blockOf(key);
+        PackedColumn[] block = blocks.get(number);
+        int index = search(block, key);
+        if (index < 0) {
+            return null;
+        }
+        long[] row = row(block, index);
+        for (PackedColumn column : block) {
+            column.remove(index);
+        }
+        size--;
+        if (rows(number) == 0) {
+            blocks.remove(number);
+        } else {
+            mergeIfSmall(number);
+        }
+        mergeIfSmall(number - 1);
+        return row;
+    }
+
+    /** Visits the rows in order. The visitor must not change the table. */
+    public void forEach(Consumer<long[]> visitor) {
+        for (PackedColumn[] block : blocks) {
+            for (int index = 0; index < block[0].size(); index++) {
+                visitor.accept(row(block, index));
+            }
+        }
+    }
+
+    private void insert(int number, int index, long[] row) {
+        PackedColumn[] block = blocks.get(number);
+        for (int column = 0; column < row.length; column++) {
+            block[column].insert(index, row[column]);
+        }
+        size++;
+        if (rows(number) >= MAX_BLOCK_ROWS) {
+            blocks.add(number + 1, Arrays.stream(block).map(PackedColumn::split).toArray(PackedColumn[]::new));
+        }
+    }
+
+    private void mergeIfSmall(int number) {
+        if (number >= 0 && number + 1 < blocks.size() && rows(number) + rows(number + 1) <= MAX_BLOCK_ROWS * 3 / 4) {
+            PackedColumn[] next = blocks.remove(number + 1);
+            for (int column = 0; column < next.length; column++) {
+                blocks.get(number)[column].append(next[column]);
+            }
+        }
+    }
+
+    private int rows(int number) {
+        return blocks.get(number)[0].size();
+    }
+
+    /** Returns the last block that starts at or below the key, or else the first block. */
+    private int blockOf(long[] key) {
+        int low = 0;
+        int high = blocks.size() - 1;
+        while (low < high) {
+            int middle = (low + high + 1) >>> 1;
+            if (compare(blocks.get(middle), 0, key) <= 0) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low;
+    }
+
+    /** Has the result convention of {@link Arrays#binarySearch(long[], long)}. */
+    private int search(PackedColumn[] block, long[] key) {
+        int low = 0;
+        int high = block[0].size() - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            int order = compare(block, middle, key);
+            if (order == 0) {
+                return middle;
+            }
+            if (order < 0) {
+                low = middle + 1;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return -low - 1;
+    }
+
+    private int compare(PackedColumn[] block, int index, long[] key) {
+        int order = 0;
+        for (int column = 0; order == 0 && column < keyColumns; column++) {
+            order = Long.compare(block[column].get(index), key[column]);
+        }
+        return order;
+    }
+
+    private static long[] row(PackedColumn[] block, int index) {
+        long[] row = new long[block.length];
+        for (int column = 0; column < row.length; column++) {
+            row[column] = block[column].get(index);
+        }
+        return row;
+    }
+}

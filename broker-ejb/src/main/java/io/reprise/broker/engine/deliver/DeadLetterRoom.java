@@ -1,0 +1,17 @@
+package io.reprise.broker.engine.deliver;
+
+/**
+ * An estimate of which dead messages can leave an endpoint now. The committer makes the actual decision.
+ *
+ * @param freeBytes what the dead message queue can still take; negative if it takes nothing
+ * @param deletesIneligible whether messages that are not eligible for that queue are deleted
+ */
+public record DeadLetterRoom(long freeBytes, long maxMessageBytes, boolean deletesIneligible) {
+    boolean admits(long sizeBytes, boolean eligible) {
+        return (deletesIneligible && !eligible) || sizeBytes <= Math.min(freeBytes, maxMessageBytes);
+    }
+
+    DeadLetterRoom minus(long sizeBytes) {
+        return new DeadLetterRoom(freeBytes - sizeBytes, maxMessageBytes, deletesIneligible);
+    }
+}

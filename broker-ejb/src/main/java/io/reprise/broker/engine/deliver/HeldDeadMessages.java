@@ -1,0 +1,97 @@
+package io.reprise.broker.engine.deliver;
+
+import io.reprise.broker.engine.collection.PackedTable;
+import io.reprise.broker.engine.log.MessageSlot;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+
+/**
+ * Messages that could not be dead-lettered, with enough about each to decide on a new attempt without reading it. Guarded by the
+ * {@link DispatchMonitor}.
+ */
+final class HeldDeadMessages {
+    private static final int ID = 0;
+    private static final int SIZE_BYTES = 1;
+    private static final int ELIGIBLE = 2;
+    private static final int ATTEMPTS = 3;
+
+    private final PackedTable messages = new PackedTable(1);
+
+    /** A lower bound for each column. If a message with these values would stay held, all messages do. */
+    private long[] least = unbounded();
+
+    private Object version = new Object();
+
+    void add(MessageSlot slot, int attempts) {
+        long[] row = {slot.msgId(), slot.sizeBytes(), slot.dmqEligible() ? 1 : 0, attempts};
+        messages.put(row);
+        lower(least, row);
+    }
+
+    boolean remove(long msgId) {
+        boolean removed = messages.remove(msgId) != null;
+        if (removed) {
+            version = new Object();
+        }
+        return removed;
+    }
+
+    boolean contains(long msgId) {
+        return messages.get(msgId) != null;
+    }
+
+    int size() {
+        return messages.size();
+    }
+
+    /** Returns a token that is replaced whenever a message stops being held. */
+    Object version() {
+        return version;
+    }
+
+    /** Returns the ids in ascending order. */
+    Stream<Long> ids() {
+        return Stream.iterate(messages.first(), Objects::nonNull, messages::higher)
+                .map(row -> row[ID]);
+    }
+
+    /**
+     * Removes the oldest messages that fit the room together, and those with fewer attempts than {@code maxDeliveries}.
+     *
+     * @return whether any message was released
+     */
+    boolean release(DeadLetterRoom room, int maxDeliveries, LongConsumer released) {
+        int before = size();
+        DeadLetterRoom left = room;
+        long[] leastKept = unbounded();
+        long[] row = messages.first();
+        while (row != null && canLeave(least, left, maxDeliveries)) {
+            if (canLeave(row, left, maxDeliveries)) {
+                left = left.minus(row[SIZE_BYTES]);
+                remove(row[ID]);
+                released.accept(row[ID]);
+            } else {
+                lower(leastKept, row);
+            }
+            row = messages.higher(row);
+        }
+        if (row == null) {
+            least = leastKept;
+        }
+        return size() < before;
+    }
+
+    private static boolean canLeave(long[] row, DeadLetterRoom room, int maxDeliveries) {
+        return row[ATTEMPTS] < maxDeliveries || room.admits(row[SIZE_BYTES], row[ELIGIBLE] != 0);
+    }
+
+    private static long[] unbounded() {
+        return new long[] {Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE};
+    }
+
+    private static void lower(long[] bounds, long[] row) {
+        Arrays.setAll(bounds, column -> Math.min(bounds[column], row[column]));
+    }
+}

@@ -1,0 +1,48 @@
+package io.reprise.broker.engine.state;
+
+import io.reprise.broker.engine.collection.PackedTable;
+import io.reprise.broker.engine.state.UnitKey.NoteKey;
+import java.util.Map;
+
+/** The notes that wait for a checkpoint, oldest change first. A burst of delayed messages can leave millions of them. */
+final class DirtyNotes {
+    /** Endpoint, generation and message id; then the commit. */
+    private final PackedTable byKey = new PackedTable(3);
+
+    /** Commit, endpoint, generation and message id. */
+    private final PackedTable byCommit = new PackedTable(4);
+
+    /** Keeps the earliest commit of each note. */
+    void mark(NoteKey key, long commitNo) {
+        long[] known = byKey.get(key.endpointId(), key.generation(), key.msgId());
+        if (known != null) {
+            if (known[3] <= commitNo) {
+                return;
+            }
+            byCommit.remove(known[3], key.endpointId(), key.generation(), key.msgId());
+        }
+        byKey.put(key.endpointId(), key.generation(), key.msgId(), commitNo);
+        byCommit.put(commitNo, key.endpointId(), key.generation(), key.msgId());
+    }
+
+    /** Returns {@link Long#MAX_VALUE} if no note is waiting. */
+    long oldestCommitNo() {
+        long[] row = byCommit.first();
+        return row == null ? Long.MAX_VALUE : row[0];
+    }
+
+    /** Moves the notes that changed before a commit to a batch, until the batch has {@code max} keys. */
+    void takeBefore(long commitNo, Map<UnitKey, Long> batch, int max) {
+        for (long[] row = byCommit.first();
+                row != null && row[0] < commitNo && batch.size() < max;
+                row = byCommit.first()) {
+            byCommit.remove(row);
+            byKey.remove(row[1], row[2], row[3]);
+            batch.put(new NoteKey(row[1], (int) row[2], row[3]), row[0]);
+        }
+    }
+
+    int size() {
+        return byKey.size();
+    }
+}
