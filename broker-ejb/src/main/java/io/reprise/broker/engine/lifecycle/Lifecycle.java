@@ -1,8 +1,10 @@
 package io.reprise.broker.engine.lifecycle;
 
+import io.reprise.broker.engine.cluster.ClusterMember;
 import io.reprise.broker.engine.configuration.Configuration;
 import io.reprise.broker.engine.configuration.EngineKeys;
 import io.reprise.broker.engine.configuration.EngineSettings;
+import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineThreads;
@@ -25,6 +27,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 /**
@@ -51,13 +57,8 @@ public class Lifecycle implements BrokerLocator {
     @PostConstruct
     void start() {
         Configuration configuration = Configuration.read(System.getProperties());
-        pools = new ThreadPools(threadFactory);
-        EngineBroker opening = EngineBroker.openSoon(
-                EngineBroker.over(dataSource, DatabaseOptions.from(configuration)),
-                EngineThreads.start(pools),
-                EngineSettings.from(configuration, System.getProperty("jboss.node.name", "server")),
-                InstantSource.system());
-        broker = opening;
+        EngineBroker opening = open(configuration);
+        broker = opening.forClients();
         String definitions = configuration.text(EngineKeys.DEFINITIONS_FILE);
         if (!definitions.isEmpty()) {
             opening.applyAtBoot(
@@ -65,6 +66,26 @@ public class Lifecycle implements BrokerLocator {
                     OnConflict.valueOf(
                             configuration.text(EngineKeys.DEFINITIONS_CONFLICT).toUpperCase(Locale.ROOT)));
         }
+    }
+
+    private EngineBroker open(Configuration configuration) {
+        EngineSettings settings = EngineSettings.from(configuration, System.getProperty("jboss.node.name", "server"));
+        Supplier<Database> connector = EngineBroker.over(dataSource, DatabaseOptions.from(configuration));
+        // The broker joins the cluster only after it has connected.
+        AtomicReference<Database> connected = new AtomicReference<>();
+        Optional<ClusterMember> member = ServerCluster.member(
+                settings.node(), () -> Objects.requireNonNull(connected.get()).identity());
+        pools = new ThreadPools(threadFactory);
+        EngineThreads threads = EngineThreads.start(pools);
+        if (member.isEmpty()) {
+            return EngineBroker.openSoon(connector, threads, settings, InstantSource.system());
+        }
+        Supplier<Database> recording = () -> {
+            Database database = connector.get();
+            connected.set(database);
+            return database;
+        };
+        return EngineBroker.openSoon(recording, threads, settings, InstantSource.system(), member.get());
     }
 
     /** The adapter has drained and closed the broker by now, unless it failed to start. */
