@@ -6,9 +6,12 @@ import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** How far a draft lets deliveries go, by endpoint and priority [LOG.md L24]. The committer's. */
 public final class DraftHorizons {
@@ -50,6 +53,26 @@ public final class DraftHorizons {
         if (on != null && msgId > horizon(on, priority)) {
             reserved.put(new Key(endpointId, priority), msgId);
         }
+    }
+
+    /**
+     * Returns how far to reserve for the delivery of a message. This covers the next 500 messages of its priority, however far
+     * apart their ids are, and never more than {@link #AHEAD_IDS} messages.
+     */
+    public static long aheadOf(@Nullable EndpointState on, int priority, long msgId) {
+        int half = AHEAD_IDS / 2;
+        if (on == null || msgId + half <= on.horizon(priority)) {
+            return msgId + AHEAD_IDS;
+        }
+        PriorityQueue<Long> nearest = new PriorityQueue<>(Comparator.reverseOrder());
+        nearest.add(msgId);
+        for (int lane : on.laneNumbers()) {
+            if (Lanes.priority(lane) == priority) {
+                on.forEachInLane(
+                        lane, msgId + 1, id -> nearest.add(id) && (nearest.size() <= half || nearest.remove() != id));
+            }
+        }
+        return Math.max(msgId + AHEAD_IDS, nearest.element() + half);
     }
 
     private long horizon(EndpointState on, int priority) {

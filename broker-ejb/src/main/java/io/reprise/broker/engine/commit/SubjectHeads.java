@@ -116,6 +116,9 @@ public final class SubjectHeads {
     /** Forgets subjects that have no snapshot and were not published to since then, milliseconds of the epoch. */
     void forgetOlderThan(long millis, VpnState state) {
         withoutSnapshot.values().removeIf(head -> head.positionMillis() < millis);
+        if (withSnapshot.size() == state.snapshots().messages()) {
+            return; // each still has its snapshot
+        }
         withSnapshot
                 .values()
                 .removeIf(head ->

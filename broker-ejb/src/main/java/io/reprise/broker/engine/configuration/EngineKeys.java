@@ -40,6 +40,15 @@ public final class EngineKeys {
             65_536,
             0,
             "Read cache per VPN. 0 uses a tenth of the heap, between 16 and 256 MiB.");
+    public static final Attribute<Long> MAX_PUBLISHER_IDS = number(
+            "reprise.engine.maxPublisherIds",
+            "",
+            0,
+            1_000_000_000,
+            0,
+            "Publisher ids kept per VPN for duplicate detection. Beyond it, the least recently used are "
+                    + "forgotten. 0 keeps all.");
+
     public static final Attribute<Long> CHECKPOINT_INTERVAL = number(
             "reprise.engine.checkpointInterval",
             "ms",

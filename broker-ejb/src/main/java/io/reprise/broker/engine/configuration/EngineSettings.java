@@ -16,6 +16,7 @@ import java.time.Duration;
  * @param forcedMarkAge how long it lasts before an entry is written for its mark alone
  * @param snapshotFlushInterval how often retained direct messages are stored as snapshots [spec 3.1]
  * @param replayLogWait how long a publish waits for room in the replay log [spec 2.1]
+ * @param maxPublisherIds how many publisher ids each VPN keeps; 0 keeps all
  */
 public record EngineSettings(
         String node,
@@ -28,7 +29,8 @@ public record EngineSettings(
         Duration leastMarkAge,
         Duration forcedMarkAge,
         Duration replayLogWait,
-        Duration snapshotFlushInterval) {
+        Duration snapshotFlushInterval,
+        long maxPublisherIds) {
     private static final long MIB = 1 << 20;
 
     /** What holds unless somebody says otherwise. */
@@ -49,7 +51,8 @@ public record EngineSettings(
                 configuration.millis(EngineKeys.LEAST_MARK_AGE),
                 configuration.millis(EngineKeys.FORCED_MARK_AGE),
                 configuration.millis(EngineKeys.REPLAY_LOG_WAIT),
-                configuration.millis(EngineKeys.SNAPSHOT_FLUSH_INTERVAL));
+                configuration.millis(EngineKeys.SNAPSHOT_FLUSH_INTERVAL),
+                configuration.number(EngineKeys.MAX_PUBLISHER_IDS));
     }
 
     private static long cacheBytes(long configuredMib) {

@@ -2,16 +2,53 @@ package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.log.MessageSlot;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An entry in memory: its directory and its bodies. Immutable; the array must not be changed.
- *
- * @param messages the directory, ids rising
- * @param body the bodies
- */
-public record LoadedEntry(List<MessageSlot> messages, byte[] body) {
+/** A cached entry: its directory, its body unless only the head was read, and how often it was used. Thread-safe. */
+public final class LoadedEntry {
     private static final int SLOT_WEIGHT_BYTES = 200;
+
+    private final List<MessageSlot> messages;
+    private final byte @Nullable [] body;
+    private final int bodyBytes;
+    private final AtomicLong reads = new AtomicLong();
+
+    /**
+     * @param messages the directory, in the order of ids
+     * @param body must not be changed afterwards
+     */
+    public LoadedEntry(List<MessageSlot> messages, byte[] body) {
+        this(messages, body, body.length);
+    }
+
+    LoadedEntry(List<MessageSlot> messages, byte @Nullable [] body, int bodyBytes) {
+        this.messages = messages;
+        this.body = body;
+        this.bodyBytes = bodyBytes;
+    }
+
+    byte @Nullable [] body() {
+        return body;
+    }
+
+    /** The length of the stored body that the directory describes. */
+    int bodyBytes() {
+        return bodyBytes;
+    }
+
+    void countReads(long count) {
+        reads.addAndGet(count);
+    }
+
+    long reads() {
+        return reads.get();
+    }
+
+    /** Estimates how much of the body has been used. */
+    long usedBytes() {
+        return reads() * (bodyBytes / Math.max(1, messages.size()));
+    }
 
     /** The directory's slot of a message; null if it lists none (dead, and compacted away). */
     public @Nullable MessageSlot slot(long msgId) {
@@ -34,6 +71,6 @@ public record LoadedEntry(List<MessageSlot> messages, byte[] body) {
 
     /** What it holds of the heap, about. */
     public int weightBytes() {
-        return body.length + messages.size() * SLOT_WEIGHT_BYTES + SLOT_WEIGHT_BYTES;
+        return (body == null ? 0 : bodyBytes) + messages.size() * SLOT_WEIGHT_BYTES + SLOT_WEIGHT_BYTES;
     }
 }

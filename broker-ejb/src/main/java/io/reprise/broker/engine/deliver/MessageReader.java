@@ -13,6 +13,7 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,13 +22,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MessageReader {
     private static final System.Logger LOG = SafeLogger.of(MessageReader.class);
-    private static final int READ_AHEAD_ENTRIES = 64;
-    private static final long READ_AHEAD_BYTES = 1 << 20;
+    private static final byte[] NO_BODY = {};
 
     private final VpnStore store;
     private final EntryIndex index;
     private final EntryCache cache;
     private final OneLoad<Long, @Nullable LoadedEntry> loads = new OneLoad<>();
+    private final OneLoad<Long, @Nullable LoadedEntry> bodyLoads = new OneLoad<>();
     private final UploadBlocks uploads;
 
     /**
@@ -60,33 +61,64 @@ public final class MessageReader {
      * @throws io.reprise.broker.engine.store.StoreUnavailableException if the database is away
      */
     public @Nullable StoredContent read(long msgId) {
-        LoadedEntry entry = entryOf(msgId);
+        return read(msgId, true);
+    }
+
+    /** Like {@link #read(long)}, for random access: never reads ahead. */
+    public @Nullable StoredContent readSingle(long msgId) {
+        return read(msgId, false);
+    }
+
+    private @Nullable StoredContent read(long msgId, boolean mayReadAhead) {
+        EntryIndex.Location at = index.find(msgId);
+        return read(msgId, at.commitNo(), entryAt(at, mayReadAhead));
+    }
+
+    private @Nullable StoredContent read(long msgId, long commitNo, @Nullable LoadedEntry entry) {
         MessageSlot slot = entry == null ? null : entry.slot(msgId);
         if (entry == null || slot == null) {
             return null;
         }
         Alias alias = slot.alias();
-        if (alias == null) {
-            return new StoredContent(slot, content(entry.body(), slot));
+        if (alias != null) {
+            StoredContent root = read(alias.rootMsgId());
+            return root == null ? null : new StoredContent(slot, root.content());
         }
-        StoredContent root = read(alias.rootMsgId());
-        return root == null ? null : new StoredContent(slot, root.content());
+        byte[] body = slot.body().upload() == null ? entry.body() : NO_BODY;
+        byte[] content = body == null ? readRange(commitNo, entry, slot.body()) : content(body, slot);
+        return content != null
+                ? new StoredContent(slot, content)
+                : read(msgId, commitNo, bodyLoads.load(commitNo, () -> loadBody(commitNo, entry)));
+    }
+
+    /** Returns null if the whole entry must be read: it is used often, was compacted since its head was read, or is damaged. */
+    private byte @Nullable [] readRange(long commitNo, LoadedEntry head, BodyLocation range) {
+        if (head.reads() * ReadAhead.STATEMENT_BYTES > head.bodyBytes()) {
+            return null;
+        }
+        byte[] content = store.readBody(commitNo, head.bodyBytes(), range.offset(), range.length());
+        return content != null && EntryCodec.crc32c(content, 0, content.length) == range.crc32c() ? content : null;
     }
 
     /** Reads a message's directory slot only. */
     public @Nullable MessageSlot slot(long msgId) {
-        LoadedEntry entry = entryOf(msgId);
+        LoadedEntry entry = entryAt(index.find(msgId), true);
         return entry == null ? null : entry.slot(msgId);
     }
 
-    private @Nullable LoadedEntry entryOf(long msgId) {
-        EntryIndex.Location location = index.find(msgId);
-        if (!location.exists()) {
+    private @Nullable LoadedEntry entryAt(EntryIndex.Location at, boolean mayReadAhead) {
+        if (!at.exists()) {
             return null;
         }
-        LoadedEntry cached = cache.get(location.commitNo());
-        // Not inside the cache's own lock: it fills others too.
-        return cached != null ? cached : loads.load(location.commitNo(), () -> load(location.commitNo()));
+        LoadedEntry entry = cache.get(at.commitNo());
+        if (entry == null) {
+            // Not inside the cache's own lock: it fills others too.
+            entry = loads.load(at.commitNo(), () -> load(at, mayReadAhead));
+        }
+        if (entry != null) {
+            entry.countReads(1);
+        }
+        return entry;
     }
 
     /** The bytes of a message whose slot and entry body are known; also for prepared messages, which have no id yet. */
@@ -111,9 +143,32 @@ public final class MessageReader {
                 : Arrays.copyOfRange(body, location.offset(), end);
     }
 
-    /** Loads an entry, and while at it those behind it, which a drained backlog wants next: as many as are still there then. */
-    private @Nullable LoadedEntry load(long commitNo) {
-        List<LogEntry> entries = store.readEntries(commitNo, READ_AHEAD_ENTRIES, READ_AHEAD_BYTES);
+    private @Nullable LoadedEntry load(EntryIndex.Location at, boolean mayReadAhead) {
+        long commitNo = at.commitNo();
+        ReadAhead readAhead = mayReadAhead ? ReadAhead.at(commitNo, index, cache) : ReadAhead.NONE;
+        if (readAhead.bytes() > 0 || at.bodyBytes() <= ReadAhead.STATEMENT_BYTES) {
+            return loadWhole(commitNo, readAhead);
+        }
+        List<LogEntry> heads = store.readHeads(commitNo, commitNo);
+        if (heads.isEmpty()) {
+            return null;
+        }
+        LoadedEntry head =
+                new LoadedEntry(directory(heads.get(0)), null, heads.get(0).bodyBytes());
+        cache.put(commitNo, head);
+        return head;
+    }
+
+    private @Nullable LoadedEntry loadBody(long commitNo, LoadedEntry head) {
+        LoadedEntry whole = loadWhole(commitNo, ReadAhead.NONE);
+        if (whole != null) {
+            whole.countReads(head.reads());
+        }
+        return whole;
+    }
+
+    private @Nullable LoadedEntry loadWhole(long commitNo, ReadAhead readAhead) {
+        List<LogEntry> entries = store.readEntries(commitNo, readAhead.entries(), readAhead.bytes());
         if (entries.isEmpty() || entries.get(0).commitNo() != commitNo) {
             return null;
         }
@@ -134,14 +189,17 @@ public final class MessageReader {
     }
 
     private static LoadedEntry decode(LogEntry entry) {
+        return new LoadedEntry(directory(entry), Objects.requireNonNullElse(entry.body(), NO_BODY));
+    }
+
+    private static List<MessageSlot> directory(LogEntry entry) {
         if (!EntryCodec.isIntact(entry.head())) {
             LOG.log(
                     System.Logger.Level.ERROR,
                     "Log entry " + entry.commitNo() + " of VPN '" + entry.vpn() + "' is damaged: messages "
                             + entry.firstMsgId() + " to " + entry.lastMsgId() + " cannot be read");
-            return new LoadedEntry(List.of(), new byte[0]);
+            return List.of();
         }
-        byte[] body = entry.body();
-        return new LoadedEntry(EntryCodec.decode(entry.head()).messages(), body == null ? new byte[0] : body);
+        return EntryCodec.decode(entry.head()).messages();
     }
 }

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.engine.store.VpnStore;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,11 @@ final class UploadBlocks {
     /** From here on a message is read by itself: it fills blocks of its own. */
     private static final int ALONE_BYTES = BLOCK_BYTES / 2;
 
+    /** So many single reads cost as much as reading the block. */
+    private static final int SINGLE_READS = BLOCK_BYTES / ReadAhead.STATEMENT_BYTES - 1;
+
+    private final Cache<Key, AtomicLong> reads =
+            Caffeine.newBuilder().maximumSize(4_096).executor(Runnable::run).build();
     private final VpnStore store;
     private final Cache<Key, byte[]> cache;
     private final OneLoad<Key, byte @Nullable []> loads = new OneLoad<>();
@@ -38,7 +44,7 @@ final class UploadBlocks {
 
     /** The bytes {@code offset} to {@code offset + length} of an upload; fewer or null if it does not have them. */
     byte @Nullable [] read(UploadRef upload, int offset, int length) {
-        if (length >= ALONE_BYTES) {
+        if (length >= ALONE_BYTES || isSparse(new Key(upload, offset / BLOCK_BYTES))) {
             return store.readUpload(upload, offset, length);
         }
         byte[] result = new byte[length];
@@ -55,6 +61,16 @@ final class UploadBlocks {
             done += count;
         }
         return result;
+    }
+
+    /** Counts a read, and returns whether this block and the previous one are used too little to be read whole. */
+    private boolean isSparse(Key key) {
+        if (reads.get(key, first -> new AtomicLong()).incrementAndGet() > SINGLE_READS
+                || cache.getIfPresent(key) != null) {
+            return false;
+        }
+        AtomicLong previous = reads.getIfPresent(new Key(key.upload(), key.blockNo() - 1));
+        return previous == null || previous.get() <= SINGLE_READS;
     }
 
     private byte @Nullable [] block(Key key) {

@@ -14,15 +14,23 @@ import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /** Rewrites entries of which little is alive, in place, so that a few old messages don't hold a whole log [LOG.md L16]. */
 public final class Compactor implements Duty {
     private static final int LEAST_BODY_BYTES = 16 * 1024;
-    private static final int ENTRIES_A_RUN = 50;
+    private static final int BATCH_ENTRIES = 32;
+    private static final int BATCH_BYTES = 4 << 20;
+
+    /** Bounds a run, so that other background tasks get the thread. */
+    private static final int MAX_BATCHES_PER_RUN = 200;
 
     private final VpnCore core;
     private final AtomicLong durableTailFrom;
@@ -34,39 +42,71 @@ public final class Compactor implements Duty {
 
     @Override
     public void runOnce() {
-        List<Long> entries = core.atBoundary(state ->
-                state.entries().mostlyDead(core.keptFrom(durableTailFrom.get()), LEAST_BODY_BYTES, ENTRIES_A_RUN));
-        entries.forEach(this::compact);
+        for (int batches = 0; batches < MAX_BATCHES_PER_RUN; batches++) {
+            List<Long> candidates = core.atBoundary(state ->
+                    state.entries().mostlyDead(core.keptFrom(durableTailFrom.get()), LEAST_BODY_BYTES, BATCH_ENTRIES));
+            List<LogEntry> batch = read(candidates);
+            if (batch.isEmpty()) {
+                return;
+            }
+            compact(batch);
+            // Do not chase a consumer: the entry that it is draining is about to be dead.
+            if (candidates.size() < BATCH_ENTRIES && batch.size() == candidates.size()) {
+                return;
+            }
+        }
     }
 
-    private void compact(long commitNo) {
-        List<LogEntry> rows = core.store().readEntries(commitNo, 1, 1);
-        if (rows.isEmpty() || rows.get(0).commitNo() != commitNo) {
-            return;
+    private List<LogEntry> read(List<Long> commitNos) {
+        List<LogEntry> batch = new ArrayList<>();
+        long bytes = 0;
+        for (int i = 0; i < commitNos.size() && bytes < BATCH_BYTES; i++) {
+            long commitNo = commitNos.get(i);
+            for (LogEntry entry : core.store().readEntries(commitNo, 1, 1)) {
+                if (entry.commitNo() == commitNo) {
+                    batch.add(entry);
+                    bytes += entry.head().length + entry.bodyBytes();
+                }
+            }
         }
-        LogEntry entry = rows.get(0);
-        if (!EntryCodec.isIntact(entry.head())) {
-            markCompacted(entry); // otherwise every run would select it again
-            return;
-        }
-        byte[] body = entry.body();
-        EntryHead head = EntryCodec.decode(entry.head());
-        boolean holdsBranch = head.effects().stream().anyMatch(effect -> effect instanceof BranchPrepared);
-        if (body == null || holdsBranch) {
-            return;
-        }
-        Set<Long> alive = core.atBoundary(state -> alive(head, state));
-        LogEntry compacted = compacted(entry, head, body, alive);
-        core.store().rewriteEntry(compacted);
-        deleteUploads(head, alive);
-        markCompacted(compacted);
+        return batch;
     }
 
-    private void markCompacted(LogEntry compacted) {
+    /** Rewrites a batch in one transaction. Entries that cannot shrink are marked too, or every run would select them again. */
+    private void compact(List<LogEntry> batch) {
+        Map<Long, EntryHead> heads = compactableHeads(batch);
+        Set<Long> alive = core.atBoundary(state -> alive(heads.values(), state));
+        List<LogEntry> rewritten = new ArrayList<>();
+        for (LogEntry entry : batch) {
+            EntryHead head = heads.get(entry.commitNo());
+            byte[] body = entry.body();
+            if (head != null
+                    && body != null
+                    && !head.messages().stream().allMatch(slot -> alive.contains(slot.msgId()))) {
+                rewritten.add(compacted(entry, head, body, alive));
+            }
+        }
+        if (!rewritten.isEmpty()) {
+            core.store().rewriteEntries(rewritten);
+        }
+        heads.values().forEach(head -> deleteUploads(head, alive));
         core.atBoundary(state -> {
-            new Checkpointing(core.store().vpn(), state).entryRewritten(compacted.commitNo(), compacted.bodyBytes());
+            Checkpointing checkpointing = new Checkpointing(core.store().vpn(), state);
+            Stream.concat(batch.stream(), rewritten.stream())
+                    .forEach(entry -> checkpointing.entryRewritten(entry.commitNo(), entry.bodyBytes()));
             return true;
         });
+    }
+
+    private static Map<Long, EntryHead> compactableHeads(List<LogEntry> batch) {
+        Map<Long, EntryHead> heads = new HashMap<>();
+        for (LogEntry entry : batch) {
+            if (entry.body() != null && EntryCodec.isIntact(entry.head())) {
+                heads.put(entry.commitNo(), EntryCodec.decode(entry.head()));
+            }
+        }
+        heads.values().removeIf(head -> head.effects().stream().anyMatch(BranchPrepared.class::isInstance));
+        return heads;
     }
 
     /** Uploads of which the rewritten entry no longer knows; after it: a crash in between leaves them to the next start's sweep. */
@@ -85,13 +125,14 @@ public final class Compactor implements Duty {
         }
     }
 
-    private static Set<Long> alive(EntryHead head, VpnState state) {
+    private static Set<Long> alive(Collection<EntryHead> heads, VpnState state) {
         Set<Long> alive = new HashSet<>();
         // Copies are on endpoints that the message was not published to.
         List<EndpointState> replaying = state.endpoints().stream()
                 .filter(endpoint -> endpoint.replayedMessages() > 0)
                 .toList();
-        for (MessageSlot slot : head.messages()) {
+        for (MessageSlot slot :
+                heads.stream().flatMap(head -> head.messages().stream()).toList()) {
             boolean inLog = slot.logged() && slot.msgId() > state.log().trimmedThroughMsgId();
             if (inLog || state.isRoot(slot.msgId())) {
                 alive.add(slot.msgId());

@@ -24,18 +24,26 @@ record Beginning(List<Chosen> messages, @Nullable Boolean recovery, long covers)
      *
      * @param msgId where it is on disk; 0 if it is not: then it is {@code held}
      * @param takenInMillis from when its time counts
+     * @param single whether no other snapshot is read with it, so that reading ahead would not help
      */
     record Snapshot(
             Subject subject,
             long msgId,
             long takenInMillis,
             @Nullable Content held,
-            SubjectPosition head) implements Chosen {
-        static Snapshot of(Subject subject) {
+            SubjectPosition head,
+            boolean single)
+            implements Chosen {
+        static Snapshot of(Subject subject, boolean single) {
             Content content = subject.content;
             boolean isOnDisk = subject.snapshotMsgId != 0;
             return new Snapshot(
-                    subject, subject.snapshotMsgId, subject.snapshotMillis, isOnDisk ? null : content, subject.head);
+                    subject,
+                    subject.snapshotMsgId,
+                    subject.snapshotMillis,
+                    isOnDisk ? null : content,
+                    subject.head,
+                    single);
         }
 
         /** The content, as far as it is in memory; any thread. */

@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.live;
 
 import io.reprise.broker.engine.live.Beginning.Chosen;
-import io.reprise.broker.engine.match.SubscriptionTrie;
 import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.SubjectPosition;
@@ -31,7 +30,7 @@ final class Beginnings {
         if (start instanceof LiveStart.Nothing) {
             return new Beginning(List.of(), null, lastMsgId);
         }
-        Collection<Subject> matching = matching(filters);
+        Collection<Subject> matching = matching(filters, start instanceof LiveStart.Snapshot);
         for (Subject subject : matching) {
             subjects.history().bound(subject, limits);
         }
@@ -49,7 +48,7 @@ final class Beginnings {
             if (newest > 0 && subject.keptCount() > 0) {
                 addKept(chosen, subject, Math.max(0, subject.keptCount() - newest), LiveMessageType.HISTORICAL);
             } else {
-                addSnapshot(chosen, subject, limits, nowMillis);
+                addSnapshot(chosen, subject, matching.size() == 1, limits, nowMillis);
             }
         }
         return new Beginning(chosen, null, lastMsgId);
@@ -65,7 +64,7 @@ final class Beginnings {
             return new Beginning(missed, true, lastMsgId);
         }
         List<Chosen> snapshots = new ArrayList<>();
-        matching.forEach(subject -> addSnapshot(snapshots, subject, limits, nowMillis));
+        matching.forEach(subject -> addSnapshot(snapshots, subject, matching.size() == 1, limits, nowMillis));
         return new Beginning(snapshots, false, lastMsgId);
     }
 
@@ -109,17 +108,17 @@ final class Beginnings {
         }
     }
 
-    private static void addSnapshot(List<Chosen> chosen, Subject subject, LiveLimits limits, long nowMillis) {
+    private static void addSnapshot(
+            List<Chosen> chosen, Subject subject, boolean single, LiveLimits limits, long nowMillis) {
         if (subject.hasVisibleSnapshot() && !limits.isSnapshotExpired(subject.snapshotMillis, nowMillis)) {
-            chosen.add(Beginning.Snapshot.of(subject));
+            chosen.add(Beginning.Snapshot.of(subject, single));
         }
     }
 
     /** Known subjects that a filter selects, each once. */
-    private Collection<Subject> matching(List<TopicFilter> filters) {
+    private Collection<Subject> matching(List<TopicFilter> filters, boolean snapshotsOnly) {
         Set<Subject> matching = new LinkedHashSet<>();
-        SubscriptionTrie wildcards = SubscriptionTrie.EMPTY;
-        List<String> prefixes = new ArrayList<>();
+
         for (TopicFilter filter : filters) {
             if (Subscriptions.isExact(filter)) {
                 Subject subject = subjects.known(filter.pattern());
@@ -127,41 +126,9 @@ final class Beginnings {
                     matching.add(subject);
                 }
             } else {
-                wildcards = wildcards.with(0, filter);
-                prefixes.add(literalPrefix(filter.pattern()));
+                subjects.addMatching(filter, snapshotsOnly, matching);
             }
-        }
-        if (wildcards.size() > 0) {
-            addMatching(matching, wildcards, prefixes);
         }
         return matching;
-    }
-
-    /** Goes through all subjects: what can't match is told by its first characters. */
-    private void addMatching(Set<Subject> matching, SubscriptionTrie wildcards, List<String> prefixes) {
-        for (Subject subject : subjects.all()) {
-            if (startsWithAny(subject.topic, prefixes)
-                    && !wildcards.included(subject.topic).isEmpty()) {
-                matching.add(subject);
-            }
-        }
-    }
-
-    private static boolean startsWithAny(String topic, List<String> prefixes) {
-        for (String prefix : prefixes) {
-            if (topic.startsWith(prefix)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** The characters before the first that may be a wildcard. */
-    private static String literalPrefix(String pattern) {
-        int end = 0;
-        while (end < pattern.length() && pattern.charAt(end) != '*' && pattern.charAt(end) != '>') {
-            end++;
-        }
-        return pattern.substring(0, end);
     }
 }

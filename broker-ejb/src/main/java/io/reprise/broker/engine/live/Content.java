@@ -76,9 +76,8 @@ final class Content {
                 null);
     }
 
-    /** Reads a message back; null if the log no longer has it. Fails as {@link MessageReader#read} does. */
-    static @Nullable Content read(long msgId, MessageReader reader) {
-        StoredContent stored = reader.read(msgId);
+    /** Wraps what a {@link MessageReader} returned. */
+    static @Nullable Content of(@Nullable StoredContent stored) {
         return stored == null ? null : stored(stored);
     }
 

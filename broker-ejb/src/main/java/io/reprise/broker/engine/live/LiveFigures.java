@@ -16,7 +16,7 @@ record LiveFigures(
         Subjects subjects = state.subjects();
         return new LiveFigures(
                 state.subscribers(),
-                subjects.all().size(),
+                subjects.count(),
                 subjects.snapshots().count(),
                 subjects.snapshots().bytes(),
                 subjects.history().count(),

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.live;
 
+import io.reprise.broker.engine.deliver.MessageReader;
 import io.reprise.broker.engine.live.Beginning.Chosen;
 import io.reprise.broker.engine.live.Beginning.Kept;
 import io.reprise.broker.engine.live.Beginning.Snapshot;
@@ -62,9 +63,14 @@ final class LiveReading {
     @Nullable
     LiveMessage message(Snapshot snapshot) {
         Content inMemory = snapshot.inMemory();
-        Content content = inMemory == null ? Content.read(snapshot.msgId(), parts.reader()) : inMemory;
+        Content content = inMemory == null ? stored(snapshot) : inMemory;
         Message message = content == null || isExpired(snapshot) ? null : content.message(parts.reader());
         return content == null || message == null ? null : content.asLive(message, snapshot.head());
+    }
+
+    private @Nullable Content stored(Snapshot snapshot) {
+        MessageReader reader = parts.reader();
+        return Content.of(snapshot.single() ? reader.readSingle(snapshot.msgId()) : reader.read(snapshot.msgId()));
     }
 
     private boolean isExpired(Snapshot snapshot) {
@@ -75,7 +81,7 @@ final class LiveReading {
     private Received received(Kept kept) {
         LiveMessage message;
         try {
-            Content content = Content.read(kept.msgId(), parts.reader());
+            Content content = Content.of(parts.reader().read(kept.msgId()));
             Message read = content == null ? null : content.message(parts.reader());
             message = content == null || read == null ? null : content.asLive(read, kept.head());
         } catch (RuntimeException e) {

@@ -307,7 +307,7 @@ final class LiveState {
         boolean isThere = subject != null
                 && subject.hasVisibleSnapshot()
                 && !settings.get().isSnapshotExpired(subject.snapshotMillis, clock.millis());
-        return subject != null && isThere ? Beginning.Snapshot.of(subject) : null;
+        return subject != null && isThere ? Beginning.Snapshot.of(subject, true) : null;
     }
 
     /**

@@ -42,6 +42,10 @@ final class SnapshotMemory {
                 .toList();
     }
 
+    void forEach(WildcardSearch search, Consumer<Subject> action) {
+        search.forEach(byTopic, action);
+    }
+
     /** The subject whose snapshot on disk this is; null if it is none. */
     @Nullable
     Subject subjectOf(long msgId) {

@@ -17,6 +17,9 @@ final class Subject {
     /** Whether no later one can have been missed: else nobody is told that he has missed nothing. */
     boolean isHeadSure;
 
+    /** Whether it is in the sorted index of subjects that have no snapshot. */
+    boolean isIndexed;
+
     /** No message up to this id can be had from the history. */
     long goneThroughMsgId;
 

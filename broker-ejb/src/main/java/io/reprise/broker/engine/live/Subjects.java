@@ -2,10 +2,13 @@ package io.reprise.broker.engine.live;
 
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.live.SubjectPosition;
+import io.reprise.broker.model.topic.TopicFilter;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Subjects {
     private final Map<String, Subject> byTopic = new HashMap<>();
+
+    /** Subjects that have had a message. Those with a snapshot are sorted by {@link #snapshots}. */
+    private final NavigableMap<String, Subject> withoutSnapshot = new TreeMap<>();
+
     private final SnapshotMemory snapshots = new SnapshotMemory();
     private final History history;
 
@@ -35,8 +42,17 @@ final class Subjects {
         return byTopic.computeIfAbsent(topic, Subject::new);
     }
 
-    Collection<Subject> all() {
-        return byTopic.values();
+    int count() {
+        return byTopic.size();
+    }
+
+    /** Adds the subjects that match a wildcard filter. */
+    void addMatching(TopicFilter filter, boolean snapshotsOnly, Set<Subject> matching) {
+        WildcardSearch search = new WildcardSearch(filter);
+        snapshots.forEach(search, matching::add);
+        if (!snapshotsOnly) {
+            search.forEach(withoutSnapshot, matching::add);
+        }
     }
 
     SnapshotMemory snapshots() {
@@ -116,6 +132,7 @@ final class Subjects {
     Subject retained(String topic, Content content, LiveLimits limits) {
         Subject subject = orNew(topic);
         snapshots.put(subject, 0, content.takenInMillis(), content, limits);
+        index(subject);
         return subject;
     }
 
@@ -139,7 +156,18 @@ final class Subjects {
         snapshots.bound(limits);
     }
 
+    private void index(Subject subject) {
+        boolean belongs = !subject.hasSnapshot() && !subject.isForgettable();
+        if (belongs && !subject.isIndexed) {
+            withoutSnapshot.put(subject.topic, subject);
+        } else if (!belongs && subject.isIndexed) {
+            withoutSnapshot.remove(subject.topic, subject);
+        }
+        subject.isIndexed = belongs;
+    }
+
     void forgetUnlessMissed(Subject subject) {
+        index(subject);
         if (subject.isForgettable()) {
             byTopic.remove(subject.topic, subject);
             forget(subject.goneThroughMsgId);

@@ -62,6 +62,9 @@ public sealed interface Effect {
      */
     record PublisherAccepted(String publisherId, long sequence) implements Effect {}
 
+    /** The sequences of a publisher are discarded, so each of them would be accepted again. */
+    record PublisherForgotten(String publisherId) implements Effect {}
+
     /** A branch is prepared: its acknowledgements wait, its messages lie in this entry and have room reserved [LOG.md L26]. */
     record BranchPrepared(BranchId branch, PreparedWork work) implements Effect {}
 

@@ -65,6 +65,7 @@ public final class EntryCodec {
     private static final int BRANCH_FORGOTTEN = 22;
     private static final int RECOUNTED = 23;
     private static final int REPLAY_SKIPPED = 24;
+    private static final int PUBLISHER_FORGOTTEN = 50;
 
     /** Precedes the work of a prepared batch. It cannot be a count of acknowledgements, with which other work begins. */
     private static final int BATCH_MARKER = Integer.MAX_VALUE;
@@ -178,6 +179,8 @@ public final class EntryCodec {
             out.writeByte(QUIESCED);
         } else if (effect instanceof PublisherAccepted accepted) {
             writePublisher(out.writeByte(PUBLISHER_ACCEPTED), accepted);
+        } else if (effect instanceof Effect.PublisherForgotten forgotten) {
+            out.writeByte(PUBLISHER_FORGOTTEN).writeString(forgotten.publisherId());
         } else if (effect instanceof BranchPrepared prepared) {
             writeBranch(out.writeByte(BRANCH_PREPARED), prepared.branch());
             writeWork(out, prepared.work());
@@ -230,6 +233,7 @@ public final class EntryCodec {
             case DOUBTED -> new Effect.Doubted(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarInt());
             case QUIESCED -> new Quiesced();
             case PUBLISHER_ACCEPTED -> readPublisher(in);
+            case PUBLISHER_FORGOTTEN -> new Effect.PublisherForgotten(in.readString());
             case BRANCH_PREPARED -> new BranchPrepared(readBranch(in), readWork(in));
             case BRANCH_DECIDED -> new BranchDecided(readBranch(in), readBoolean(in));
             case BRANCH_RESOLVED -> new BranchResolved(HeuristicCodec.decode(in.readBytes()));

@@ -78,7 +78,7 @@ public final class Checkpointing {
                 byte[] content = state.sessions().serialize(session.sessionId());
                 (content.length == 0 ? deletes : upserts).add(new ClientSessionRow(vpn, session.sessionId(), content));
             } else if (key instanceof PublisherKey publisher) {
-                copyPublisher(publisher, upserts);
+                copyPublisher(publisher, upserts, deletes);
             } else if (key instanceof BranchKey branch) {
                 copyBranch(branch.branch(), upserts, deletes);
             } else if (key instanceof BlockKey block) {
@@ -190,11 +190,13 @@ public final class Checkpointing {
         (note.isPlain() ? deletes : upserts).add(row);
     }
 
-    private void copyPublisher(PublisherKey key, List<Object> upserts) {
+    private void copyPublisher(PublisherKey key, List<Object> upserts, List<Object> deletes) {
         PublisherWindow window = state.publisher(key.publisherId());
         if (window != null) {
             upserts.add(new PublisherSequence(
                     vpn, key.publisherId(), state.lastCommitNo(), window.highest(), window.serialize()));
+        } else {
+            deletes.add(new PublisherSequence(vpn, key.publisherId(), state.lastCommitNo(), 0, new byte[0]));
         }
     }
 

@@ -2,12 +2,10 @@ package io.reprise.broker.engine.state;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Which entries the log holds, in which of them a message lies, and which nobody needs any more [LOG.md L15, L16]. The
@@ -16,12 +14,14 @@ import java.util.TreeSet;
 public final class EntryIndex {
     private final TreeMap<Long, IndexBlock> byCommit = new TreeMap<>();
     private final TreeMap<Long, IndexBlock> byMsgId = new TreeMap<>();
-    private final TreeSet<Long> dead = new TreeSet<>();
-    /** The references that entries had when they were compacted: they are worth it again when most of these are gone too. */
-    private final Map<Long, Integer> compacted = new HashMap<>();
+    private final CandidateBlocks reclaimable = new CandidateBlocks();
+    private final CandidateBlocks compactable = new CandidateBlocks();
 
     private final LoggedIndex logged;
 
+    private IndexBlock foundBlock = new IndexBlock(0);
+    private int foundSlot;
+    private boolean recounting;
     private long entries;
     private long nextMsgId = 1;
 
@@ -55,13 +55,26 @@ public final class EntryIndex {
 
     /** Where the message lies; {@code exists() == false} if no entry has it. Any thread. */
     public synchronized Location find(long msgId) {
-        Map.Entry<Long, IndexBlock> floor = byMsgId.floorEntry(msgId);
-        if (floor == null) {
-            return Location.NONE;
+        return locate(msgId)
+                ? new Location(foundBlock.firstCommitNo + foundSlot, foundBlock.bodyBytes.getInt(foundSlot))
+                : Location.NONE;
+    }
+
+    /** Returns up to {@code max} entries that precede an entry, nearest first. Any thread. */
+    public synchronized List<Location> before(long commitNo, int max) {
+        List<Location> found = new ArrayList<>(max);
+        for (IndexBlock block :
+                byCommit.headMap(commitNo, false).descendingMap().values()) {
+            for (int slot = (int) Math.min(block.filled, commitNo - block.firstCommitNo) - 1; slot >= 0; slot--) {
+                if (found.size() == max) {
+                    return found;
+                }
+                if ((block.flags[slot] & IndexBlock.EXISTS) != 0) {
+                    found.add(new Location(block.firstCommitNo + slot, block.bodyBytes.getInt(slot)));
+                }
+            }
         }
-        IndexBlock block = floor.getValue();
-        int slot = block.slotOf(msgId);
-        return slot < 0 ? Location.NONE : new Location(block.firstCommitNo + slot, block.bodyBytes[slot]);
+        return found;
     }
 
     /** How many entries the log holds. */
@@ -73,12 +86,12 @@ public final class EntryIndex {
         byCommit.put(block.firstCommitNo, block);
         // Blocks come in any order. One without a message begins at the same id as the next, which has it.
         byMsgId.merge(
-                block.firstMsgId[0],
+                block.firstMsgId(0),
                 block,
                 (known, loaded) -> loaded.firstCommitNo > known.firstCommitNo ? loaded : known);
         entries += block.existing;
-        nextMsgId =
-                Math.max(nextMsgId, block.firstMsgId[IndexBlock.ENTRIES - 1] + block.messages[IndexBlock.ENTRIES - 1]);
+        nextMsgId = Math.max(
+                nextMsgId, block.firstMsgId(IndexBlock.ENTRIES - 1) + block.messages.getInt(IndexBlock.ENTRIES - 1));
     }
 
     /** Notes a new entry, the next in order; whether it filled its block. One that is there already is left as it is. */
@@ -98,15 +111,15 @@ public final class EntryIndex {
         }
         long first = messages > 0 ? firstMsgId : nextMsgId;
         while (block.filled < slot) {
-            block.firstMsgId[block.filled++] = nextMsgId;
+            block.setFirstMsgId(block.filled++, nextMsgId);
         }
         if (slot == 0 || block.existing == 0) {
-            byMsgId.put(block.filled == 0 ? first : block.firstMsgId[0], block);
+            byMsgId.put(block.filled == 0 ? first : block.firstMsgId(0), block);
         }
-        block.firstMsgId[slot] = first;
-        block.messages[slot] = messages;
-        block.bodyBytes[slot] = bodyBytes;
-        block.references[slot] = references;
+        block.setFirstMsgId(slot, first);
+        block.messages.set(slot, messages);
+        block.bodyBytes.set(slot, bodyBytes);
+        block.references.set(slot, references);
         block.flags[slot] = (byte) (flags | IndexBlock.EXISTS);
         block.log(slot, loggedPart);
         logged.appended(block, loggedPart);
@@ -114,20 +127,18 @@ public final class EntryIndex {
         block.existing++;
         entries++;
         nextMsgId = first + messages;
-        if (references == 0) {
-            markDead(block, slot);
-        }
+        classify(block, slot);
         return block.isFull();
     }
 
     /** One more reference to the entry a message lies in. */
     synchronized void refer(long msgId) {
-        change(find(msgId).commitNo(), 1);
+        changeEntryOf(msgId, 1);
     }
 
     /** One reference fewer to the entry a message lies in. */
     synchronized void release(long msgId) {
-        change(find(msgId).commitNo(), -1);
+        changeEntryOf(msgId, -1);
     }
 
     /** One more reference to an entry as such. */
@@ -150,6 +161,31 @@ public final class EntryIndex {
         logged.trim(throughMsgId, messages, sizeBytes, (block, slot, gone) -> change(block, slot, (int) -gone));
     }
 
+    private void changeEntryOf(long msgId, int by) {
+        if (locate(msgId)) {
+            change(foundBlock, foundSlot, by);
+        }
+    }
+
+    /** Points {@link #foundBlock} and {@link #foundSlot} at a message's entry. Lookups come in runs, so the last result is tried first. */
+    private boolean locate(long msgId) {
+        if (foundBlock.holds(foundSlot, msgId)) {
+            return true;
+        }
+        if (foundBlock.holds(foundSlot + 1, msgId)) {
+            foundSlot++;
+            return true;
+        }
+        Map.Entry<Long, IndexBlock> floor = byMsgId.floorEntry(msgId);
+        int slot = floor == null ? -1 : floor.getValue().slotOf(msgId);
+        if (floor == null || slot < 0) {
+            return false;
+        }
+        foundBlock = floor.getValue();
+        foundSlot = slot;
+        return true;
+    }
+
     private void change(long commitNo, int by) {
         IndexBlock block = commitNo < 0 ? null : byCommit.get(IndexBlock.firstCommitOfBlockWith(commitNo));
         if (block != null) {
@@ -161,25 +197,25 @@ public final class EntryIndex {
         if ((block.flags[slot] & IndexBlock.EXISTS) == 0) {
             return;
         }
-        block.references[slot] += by;
-        if (block.references[slot] == 0) {
-            markDead(block, slot);
-        } else {
-            dead.remove(block.firstCommitNo + slot);
+        block.references.set(slot, block.references.get(slot) + by);
+        // An entry that is referred to again can go from dead to mostly dead. A recount classifies at its end.
+        if (!recounting) {
+            classify(block, slot);
         }
     }
 
-    private void markDead(IndexBlock block, int slot) {
-        // The fence of L7: the slot of an opening entry is the only one a paused former owner can still try.
-        if ((block.flags[slot] & IndexBlock.OPENING) == 0) {
-            dead.add(block.firstCommitNo + slot);
+    private void classify(IndexBlock block, int slot) {
+        if (block.isDead(slot)) {
+            reclaimable.add(block);
+        } else if (block.isMostlyDead(slot)) {
+            compactable.add(block);
         }
     }
 
     /** What keeps an entry alive; 0 if it is dead or not there. */
     synchronized int references(long commitNo) {
         IndexBlock block = byCommit.get(IndexBlock.firstCommitOfBlockWith(commitNo));
-        return block == null ? 0 : block.references[block.slot(commitNo)];
+        return block == null ? 0 : block.references.getInt(block.slot(commitNo));
     }
 
     /**
@@ -187,35 +223,27 @@ public final class EntryIndex {
      * {@link #buryUnreferenced}.
      */
     synchronized void forgetReferences(LogTotals log) {
-        dead.clear();
+        recounting = true;
         logged.recount(byCommit.values(), log.trimmedThroughMsgId(), log.messages(), log.sizeBytes());
         for (IndexBlock block : byCommit.values()) {
             for (int slot = 0; slot < block.filled; slot++) {
-                block.references[slot] = (int) logged.held(block, slot);
+                block.references.set(slot, (int) logged.held(block, slot));
             }
         }
     }
 
     synchronized void buryUnreferenced() {
+        recounting = false;
         for (IndexBlock block : byCommit.values()) {
             for (int slot = 0; slot < block.filled; slot++) {
-                if ((block.flags[slot] & IndexBlock.EXISTS) != 0 && block.references[slot] == 0) {
-                    markDead(block, slot);
-                }
+                classify(block, slot);
             }
         }
     }
 
     /** Entries below {@code tailFrom} that nobody needs, at most {@code max}, rising. */
     public synchronized List<Long> dead(long tailFrom, int max) {
-        List<Long> result = new ArrayList<>();
-        for (long commitNo : dead.headSet(tailFrom)) {
-            if (result.size() == max) {
-                break;
-            }
-            result.add(commitNo);
-        }
-        return result;
+        return reclaimable.select(tailFrom, max, IndexBlock::isDead);
     }
 
     /** Whether an entry has content in uploads, which go with it. */
@@ -241,8 +269,7 @@ public final class EntryIndex {
     synchronized List<Long> forget(List<Long> commitNos) {
         List<Long> emptied = new ArrayList<>();
         for (long commitNo : commitNos) {
-            dead.remove(commitNo);
-            compacted.remove(commitNo);
+
             IndexBlock block = byCommit.get(IndexBlock.firstCommitOfBlockWith(commitNo));
             int slot = block == null ? -1 : block.slot(commitNo);
             if (block == null || (block.flags[slot] & IndexBlock.EXISTS) == 0) {
@@ -253,31 +280,28 @@ public final class EntryIndex {
             entries--;
             if (block.existing == 0 && block.isFull()) {
                 byCommit.remove(block.firstCommitNo);
-                byMsgId.remove(block.firstMsgId[0], block);
+                byMsgId.remove(block.firstMsgId(0), block);
                 emptied.add(block.firstCommitNo);
             }
         }
         return emptied;
     }
 
-    /** Entries below {@code tailFrom} with much body and few references left, at most {@code max}: worth compacting [LOG.md L16]. */
+    /**
+     * Returns up to {@code max} entries before {@code tailFrom} that are worth compacting [LOG.md L16].
+     *
+     * @param leastBodyBytes must be the same in every call, because smaller entries are not examined again
+     */
     public synchronized List<Long> mostlyDead(long tailFrom, int leastBodyBytes, int max) {
-        List<Long> result = new ArrayList<>();
-        for (IndexBlock block : byCommit.values()) {
-            for (int slot = 0; slot < block.filled && result.size() < max; slot++) {
-                long commitNo = block.firstCommitNo + slot;
-                if (commitNo < tailFrom && block.bodyBytes[slot] >= leastBodyBytes && isMostlyDead(block, slot)) {
-                    result.add(commitNo);
-                }
-            }
-        }
-        return result;
+        return compactable.select(
+                tailFrom,
+                max,
+                (block, slot) -> block.bodyBytes.get(slot) >= leastBodyBytes && block.isMostlyDead(slot));
     }
 
-    private boolean isMostlyDead(IndexBlock block, int slot) {
-        int present = block.flags[slot] & (IndexBlock.EXISTS | IndexBlock.PREPARED);
-        int before = compacted.getOrDefault(block.firstCommitNo + slot, block.messages[slot]);
-        return present == IndexBlock.EXISTS && block.references[slot] > 0 && block.references[slot] * 4L <= before;
+    /** Returns how many blocks the next {@link #dead} and {@link #mostlyDead} examine at most. */
+    synchronized int candidateBlocks() {
+        return reclaimable.size() + compactable.size();
     }
 
     /** An entry was rewritten with a shorter body. */
@@ -285,8 +309,8 @@ public final class EntryIndex {
         IndexBlock block = byCommit.get(IndexBlock.firstCommitOfBlockWith(commitNo));
         if (block != null) {
             int slot = block.slot(commitNo);
-            block.bodyBytes[slot] = bodyBytes;
-            compacted.put(commitNo, block.references[slot]);
+            block.bodyBytes.set(slot, bodyBytes);
+            block.referencesWhenCompacted.set(slot, block.references.get(slot));
         }
     }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What is known without the database of {@link #ENTRIES} entries in a row: which exist, their first message id and count, the
- * length of their bodies, how many references keep them alive, and what they put into the replay log. Some 21 bytes an entry, 16
+ * length of their bodies, how many references keep them alive, and what they put into the replay log. 5 to 13 bytes an entry, 16
  * more where anything is logged. Not thread-safe: {@link EntryIndex} guards it.
  */
 final class IndexBlock {
@@ -29,12 +29,16 @@ final class IndexBlock {
     private static final int FORMAT_WITHOUT_LOG = 1;
 
     final long firstCommitNo;
-    /** The first id of the entry, or, if it brought none, the id that was next then: never falling, so it can be searched. */
-    final long[] firstMsgId = new long[ENTRIES];
+    private final PackedLongs idOffsets = new PackedLongs(ENTRIES);
+    private long baseMsgId;
 
-    final int[] messages = new int[ENTRIES];
-    final int[] bodyBytes = new int[ENTRIES];
-    final int[] references = new int[ENTRIES];
+    final PackedLongs messages = new PackedLongs(ENTRIES);
+    final PackedLongs bodyBytes = new PackedLongs(ENTRIES);
+    final PackedLongs references = new PackedLongs(ENTRIES);
+
+    /** 0 for an entry that has not been compacted since the recovery. */
+    final PackedLongs referencesWhenCompacted = new PackedLongs(ENTRIES);
+
     final byte[] flags = new byte[ENTRIES];
     /** Null as long as nothing of the block is logged. */
     @Nullable
@@ -59,15 +63,42 @@ final class IndexBlock {
         return filled == ENTRIES;
     }
 
+    /** The entry's first id, or the next unused id if it has no message. Never decreases, so it can be searched. */
+    long firstMsgId(int slot) {
+        return baseMsgId + idOffsets.get(slot);
+    }
+
+    /** Slots must be set in order, from 0. */
+    void setFirstMsgId(int slot, long msgId) {
+        if (slot == 0) {
+            baseMsgId = msgId;
+        }
+        idOffsets.set(slot, msgId - baseMsgId);
+    }
+
+    /** An opening entry is never dead: its slot fences the former owner [LOG.md L7]. */
+    boolean isDead(int slot) {
+        return (flags[slot] & (EXISTS | OPENING)) == EXISTS && references.get(slot) == 0;
+    }
+
+    /** Whether at most a quarter is left of what the entry had when it was last written. */
+    boolean isMostlyDead(int slot) {
+        long left = references.get(slot);
+        long compacted = referencesWhenCompacted.get(slot);
+        return (flags[slot] & (EXISTS | PREPARED)) == EXISTS
+                && left > 0
+                && left * 4 <= (compacted == 0 ? messages.get(slot) : compacted);
+    }
+
     /** The last id that an entry gave; one below its first if it gave none. */
     long lastMsgId(int slot) {
-        return firstMsgId[slot] + messages[slot] - 1;
+        return firstMsgId(slot) + messages.getInt(slot) - 1;
     }
 
     void log(int slot, LoggedPart part) {
         if (part.messages() > 0) {
             LoggedColumns columns = logged == null ? new LoggedColumns() : logged;
-            columns.set(slot, firstMsgId[slot], part);
+            columns.set(slot, firstMsgId(slot), part);
             logged = columns;
         }
     }
@@ -78,17 +109,17 @@ final class IndexBlock {
         int high = filled - 1;
         while (low < high) {
             int middle = (low + high + 1) >>> 1;
-            if (firstMsgId[middle] <= msgId) {
+            if (firstMsgId(middle) <= msgId) {
                 low = middle;
             } else {
                 high = middle - 1;
             }
         }
-        boolean inside = filled > 0
-                && (flags[low] & EXISTS) != 0
-                && firstMsgId[low] <= msgId
-                && msgId < firstMsgId[low] + messages[low];
-        return inside ? low : -1;
+        return holds(low, msgId) ? low : -1;
+    }
+
+    boolean holds(int slot, long msgId) {
+        return slot < filled && (flags[slot] & EXISTS) != 0 && firstMsgId(slot) <= msgId && msgId <= lastMsgId(slot);
     }
 
     byte[] serialize() {
@@ -97,9 +128,9 @@ final class IndexBlock {
         long previous = 0;
         long previousTime = 0;
         for (int slot = 0; slot < ENTRIES; slot++) {
-            out.writeByte(flags[slot]).writeVarLong(firstMsgId[slot] - previous);
-            out.writeVarInt(messages[slot]).writeVarInt(bodyBytes[slot]);
-            previous = firstMsgId[slot];
+            out.writeByte(flags[slot]).writeVarLong(firstMsgId(slot) - previous);
+            out.writeVarInt(messages.getInt(slot)).writeVarInt(bodyBytes.getInt(slot));
+            previous = firstMsgId(slot);
             if (logged != null && (flags[slot] & LOGGED) != 0) {
                 out.writeVarInt(logged.messages(slot)).writeVarInt(logged.firstOffset(slot));
                 out.writeVarLong(logged.sizeBytes(slot)).writeVarLong(logged.timeMillis(slot) - previousTime);
@@ -122,9 +153,9 @@ final class IndexBlock {
         for (int slot = 0; slot < ENTRIES; slot++) {
             block.flags[slot] = (byte) in.readByte();
             previous += in.readVarLong();
-            block.firstMsgId[slot] = previous;
-            block.messages[slot] = in.readVarInt();
-            block.bodyBytes[slot] = in.readVarInt();
+            block.setFirstMsgId(slot, previous);
+            block.messages.set(slot, in.readVarInt());
+            block.bodyBytes.set(slot, in.readVarInt());
             if ((block.flags[slot] & EXISTS) != 0) {
                 block.existing++;
             }

@@ -84,7 +84,7 @@ public final class LoggedIndex {
             IndexBlock block = blocks.oldest();
             LoggedColumns columns = columns(block);
             int slot = columns.first();
-            if (block.firstMsgId[slot] > throughMsgId) {
+            if (block.firstMsgId(slot) > throughMsgId) {
                 break;
             }
             boolean gone = block.lastMsgId(slot) <= throughMsgId;
@@ -179,7 +179,7 @@ public final class LoggedIndex {
     }
 
     private boolean isWhole(IndexBlock block, int slot) {
-        return block.firstMsgId[slot] > trimmedThroughMsgId;
+        return block.firstMsgId(slot) > trimmedThroughMsgId;
     }
 
     /** All logged up to this id have left the log; 0 if none has. Any thread. */
@@ -257,7 +257,7 @@ public final class LoggedIndex {
             }
             long messages = 0;
             for (IndexBlock block : blocks.from(first)) {
-                if (block.firstMsgId[columns(block).first()] > throughMsgId) {
+                if (block.firstMsgId(columns(block).first()) > throughMsgId) {
                     break;
                 }
                 boolean inside =
@@ -272,7 +272,7 @@ public final class LoggedIndex {
     private long countCutting(IndexBlock block, long fromMsgIdExclusive, long throughMsgId) {
         long messages = 0;
         for (int slot = columns(block).first(); slot <= columns(block).last(); slot++) {
-            if (block.lastMsgId(slot) > fromMsgIdExclusive && block.firstMsgId[slot] <= throughMsgId) {
+            if (block.lastMsgId(slot) > fromMsgIdExclusive && block.firstMsgId(slot) <= throughMsgId) {
                 messages += held(block, slot);
             }
         }
@@ -289,7 +289,7 @@ public final class LoggedIndex {
             }
             for (IndexBlock block : blocks.from(first)) {
                 for (int slot = columns(block).first(); slot <= columns(block).last(); slot++) {
-                    if (result.size() == max || block.firstMsgId[slot] > throughMsgId) {
+                    if (result.size() == max || block.firstMsgId(slot) > throughMsgId) {
                         return result;
                     }
                     if (block.lastMsgId(slot) > fromMsgIdExclusive && held(block, slot) > 0) {
@@ -311,7 +311,7 @@ public final class LoggedIndex {
                     if (result.size() == max) {
                         return result;
                     }
-                    if (block.firstMsgId[slot] < msgId && held(block, slot) > 0) {
+                    if (block.firstMsgId(slot) < msgId && held(block, slot) > 0) {
                         result.add(entry(block, slot));
                     }
                 }
@@ -362,10 +362,10 @@ public final class LoggedIndex {
 
     private LoggedEntry entry(IndexBlock block, int slot) {
         return new LoggedEntry(
-                block.firstCommitNo + slot, block.firstMsgId[slot], block.lastMsgId(slot), held(block, slot));
+                block.firstCommitNo + slot, block.firstMsgId(slot), block.lastMsgId(slot), held(block, slot));
     }
 
     private long firstHeld(IndexBlock block, int slot) {
-        return Math.max(block.firstMsgId[slot] + columns(block).firstOffset(slot), trimmedThroughMsgId + 1);
+        return Math.max(block.firstMsgId(slot) + columns(block).firstOffset(slot), trimmedThroughMsgId + 1);
     }
 }

@@ -12,14 +12,17 @@ public final class PublisherWindow {
 
     private static final int WORDS = WIDTH / Long.SIZE;
 
+    /** Shared by all windows without a bit, so that an id that is used once stays small. Never written. */
+    private static final long[] EMPTY = new long[WORDS];
+
     /** Bit {@code s % WIDTH} tells of sequence {@code s}, for the WIDTH sequences below the highest, which was accepted itself. */
-    private final long[] accepted;
+    private long[] accepted;
 
     private long highest;
     final long asOf;
 
     PublisherWindow() {
-        this(-1, new long[WORDS], 0);
+        this(-1, EMPTY, 0);
     }
 
     private PublisherWindow(long highest, long[] accepted, long asOf) {
@@ -36,7 +39,7 @@ public final class PublisherWindow {
         for (int i = 0; i < window.length; i++) {
             words[i / Long.BYTES] |= (window[i] & 0xFFL) << 8 * (i % Long.BYTES);
         }
-        return new PublisherWindow(highest, words, asOf);
+        return new PublisherWindow(highest, Arrays.equals(words, EMPTY) ? EMPTY : words, asOf);
     }
 
     /** What is known of a sequence. */
@@ -61,6 +64,13 @@ public final class PublisherWindow {
     }
 
     void accept(long sequence) {
+        if (highest < 0) {
+            highest = sequence;
+            return;
+        }
+        if (accepted == EMPTY) {
+            accepted = new long[WORDS];
+        }
         if (sequence > highest) {
             raise(sequence);
         } else if (sequence >= highest - WIDTH && sequence < highest) {
@@ -73,12 +83,10 @@ public final class PublisherWindow {
         if (sequence - WIDTH > highest) {
             Arrays.fill(accepted, 0);
         } else {
-            for (long passed = Math.max(0, highest); passed < sequence; passed++) {
+            for (long passed = highest; passed < sequence; passed++) {
                 accepted[word(passed)] &= ~bit(passed);
             }
-            if (highest >= 0) {
-                accepted[word(highest)] |= bit(highest);
-            }
+            accepted[word(highest)] |= bit(highest);
         }
         highest = sequence;
     }

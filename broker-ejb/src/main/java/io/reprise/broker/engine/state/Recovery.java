@@ -21,6 +21,7 @@ import io.reprise.broker.model.store.PreparedBranch;
 import io.reprise.broker.model.store.PublisherSequence;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,7 @@ public final class Recovery {
     private final @Nullable Function<LogEntry, EntryHead> substitute;
     private final VpnState state = new VpnState();
     private final List<BranchState> branches = new ArrayList<>();
+    private final List<Map.Entry<String, PublisherWindow>> publishers = new ArrayList<>();
 
     private Recovery(VpnStore store, @Nullable Function<LogEntry, EntryHead> substitute) {
         this.substitute = substitute;
@@ -68,6 +70,7 @@ public final class Recovery {
         state.beginRecovery();
         CheckpointHeader header = store.loadCheckpoint(this::load);
         branches.forEach(state::addBranch);
+        state.loadPublishers(publishers);
         Checkpoint checkpoint = header.checkpoint();
         long from = 1;
         if (checkpoint != null) {
@@ -183,9 +186,9 @@ public final class Recovery {
         } else if (row instanceof ClientSessionRow session) {
             state.sessions().load(session.sessionId(), session.content());
         } else if (row instanceof PublisherSequence publisher) {
-            state.loadPublisher(
+            publishers.add(Map.entry(
                     publisher.publisherId(),
-                    PublisherWindow.load(publisher.highest(), publisher.window(), publisher.asOf()));
+                    PublisherWindow.load(publisher.highest(), publisher.window(), publisher.asOf())));
         } else if (row instanceof PreparedBranch branch && branch.prepareCommitNo() == 0) {
             state.addHeuristic(HeuristicCodec.decode(branch.content()));
         } else if (row instanceof PreparedBranch branch) {

@@ -48,7 +48,7 @@ public final class VpnState {
     /** With {@link #SNAPSHOTS}. */
     private final Map<Long, EndpointState> endpoints = new HashMap<>();
 
-    private final Map<String, PublisherWindow> publishers = new HashMap<>();
+    private final Publishers publishers = new Publishers();
     private final SessionTable sessions = new SessionTable();
     private final Branches branches = new Branches(endpoints);
     private final Map<BranchId, TransactionView> heuristics = new HashMap<>();
@@ -118,7 +118,11 @@ public final class VpnState {
             sessions.apply(changed.change());
             dirty.mark(new UnitKey.SessionKey(changed.change().sessionId()), commitNo);
         } else if (effect instanceof PublisherAccepted accepted) {
-            accept(accepted, commitNo);
+            publishers.accept(accepted, commitNo);
+            dirty.mark(new PublisherKey(accepted.publisherId()), commitNo);
+        } else if (effect instanceof Effect.PublisherForgotten forgotten) {
+            publishers.forget(forgotten.publisherId(), commitNo);
+            dirty.mark(new PublisherKey(forgotten.publisherId()), commitNo);
         } else if (effect instanceof BranchPrepared prepared) {
             BranchState known = branches.get(prepared.branch());
             if (known == null || commitNo > known.asOf()) {
@@ -190,14 +194,6 @@ public final class VpnState {
     /** Lets go of so many messages at most that are nowhere any more, but keep their entries; whether there are more. */
     public boolean letGoOfDropped(int max) {
         return dropped.letGo(max);
-    }
-
-    private void accept(PublisherAccepted accepted, long commitNo) {
-        PublisherWindow window = publishers.computeIfAbsent(accepted.publisherId(), none -> new PublisherWindow());
-        if (commitNo > window.asOf) {
-            window.accept(accepted.sequence());
-        }
-        dirty.mark(new PublisherKey(accepted.publisherId()), commitNo);
     }
 
     private void decide(BranchId branch, long commitNo) {
@@ -312,6 +308,11 @@ public final class VpnState {
         return publishers.get(publisherId);
     }
 
+    /** Returns up to {@code max} of the publisher ids that exceed the limit, least recently used first. */
+    public List<String> excessPublishers(long limit, int max) {
+        return publishers.excess(limit, max);
+    }
+
     /** Whether a prepared branch holds this publisher's sequence: whether it was accepted is not decided yet. */
     public boolean isPrepared(PublisherAccepted sequence) {
         return branches.holds(sequence);
@@ -399,8 +400,8 @@ public final class VpnState {
         return dirty;
     }
 
-    void loadPublisher(String publisherId, PublisherWindow window) {
-        publishers.put(publisherId, window);
+    void loadPublishers(List<Map.Entry<String, PublisherWindow>> windows) {
+        publishers.load(windows);
     }
 
     void loadTotals(long msgId, long timeMillis, long endpointId) {

@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the log's rows, each call one short statement [LOG.md L11, L18]. Any thread. */
 final class EntryReader {
@@ -75,6 +77,14 @@ final class EntryReader {
 
     /** Sizes first, so that no body is sent that the caller has no room for. */
     List<LogEntry> entries(long fromCommitNo, int maxEntries, long maxBytes) {
+        if (maxEntries == 1) {
+            LogEntry entry = sessions.call(session ->
+                            Optional.ofNullable(session.get(LogEntry.class, new LogEntry.Key(vpn, fromCommitNo))))
+                    .orElse(null);
+            if (entry != null) {
+                return List.of(entry);
+            }
+        }
         long to = lastWithin(fromCommitNo, maxEntries, maxBytes);
         if (to < fromCommitNo) {
             return List.of();
@@ -86,6 +96,20 @@ final class EntryReader {
                 .setParameter("from", fromCommitNo)
                 .setParameter("to", to)
                 .getResultList());
+    }
+
+    byte @Nullable [] body(long commitNo, int bodyBytes, int offset, int length) {
+        return sessions.call(session -> session.createNativeQuery(
+                                "SELECT SUBSTRING(body, :start, :length) FROM log_entry"
+                                        + " WHERE vpn = :vpn AND commit_no = :commitNo AND body_bytes = :bodyBytes",
+                                byte[].class)
+                        .setParameter("start", offset + 1)
+                        .setParameter("length", length)
+                        .setParameter("vpn", vpn)
+                        .setParameter("commitNo", commitNo)
+                        .setParameter("bodyBytes", bodyBytes)
+                        .uniqueResultOptional())
+                .orElse(null);
     }
 
     private long lastWithin(long fromCommitNo, int maxEntries, long maxBytes) {

@@ -96,6 +96,11 @@ final class JpaVpnStore implements VpnStore {
     }
 
     @Override
+    public byte @Nullable [] readBody(long commitNo, int bodyBytes, int offset, int length) {
+        return reader.body(commitNo, bodyBytes, offset, length);
+    }
+
+    @Override
     public long upload(byte[] content) {
         return uploads.store(content);
     }
@@ -116,7 +121,7 @@ final class JpaVpnStore implements VpnStore {
     }
 
     @Override
-    public void rewriteEntry(LogEntry compacted) {
+    public void rewriteEntries(List<LogEntry> compacted) {
         reclaim.rewrite(compacted);
     }
 

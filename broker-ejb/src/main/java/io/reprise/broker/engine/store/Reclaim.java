@@ -47,8 +47,12 @@ final class Reclaim {
     }
 
     /** Number, nonce, ids and times stay; so does an entry that is another than the one meant. */
-    void rewrite(LogEntry compacted) {
-        writes.inTransaction(session -> session.createMutationQuery("""
+    void rewrite(List<LogEntry> compacted) {
+        writes.inTransaction(session -> compacted.forEach(entry -> rewrite(session, entry)));
+    }
+
+    private void rewrite(StatelessSession session, LogEntry compacted) {
+        session.createMutationQuery("""
                         update LogEntry e set e.head = :head, e.body = :body, e.bodyBytes = :bytes
                         where e.vpn = :vpn and e.commitNo = :commitNo and e.nonce = :nonce""")
                 .setParameter("head", compacted.head())
@@ -57,6 +61,6 @@ final class Reclaim {
                 .setParameter("vpn", vpn)
                 .setParameter("commitNo", compacted.commitNo())
                 .setParameter("nonce", compacted.nonce())
-                .executeUpdate());
+                .executeUpdate();
     }
 }

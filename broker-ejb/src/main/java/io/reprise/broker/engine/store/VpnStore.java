@@ -62,6 +62,9 @@ public interface VpnStore extends AutoCloseable {
     /** Whole rows from {@code fromCommitNo} on, in order, at most {@code maxEntries}, and no further one once {@code maxBytes} are passed. Any thread. */
     List<LogEntry> readEntries(long fromCommitNo, int maxEntries, long maxBytes);
 
+    /** Reads a range of an entry's body. Returns null if the entry is gone, or its body no longer has {@code bodyBytes}. Any thread. */
+    byte @Nullable [] readBody(long commitNo, int bodyBytes, int offset, int length);
+
     /**
      * Stores large content beforehand as chunk rows, committed [LOG.md L4]. The caller's thread.
      *
@@ -79,7 +82,12 @@ public interface VpnStore extends AutoCloseable {
     void deleteEntries(List<Long> commitNos);
 
     /** Rewrites a mostly dead entry under its own number and nonce [LOG.md L16]. A background thread; guarded. */
-    void rewriteEntry(LogEntry compacted);
+    default void rewriteEntry(LogEntry compacted) {
+        rewriteEntries(List.of(compacted));
+    }
+
+    /** Rewrites several entries in one transaction; see {@link #rewriteEntry}. */
+    void rewriteEntries(List<LogEntry> compacted);
 
     /** Writes a checkpoint batch and the new {@code tail_from} in one guarded transaction [LOG.md L8, L15]. A background thread. */
     void writeCheckpoint(CheckpointBatch batch);

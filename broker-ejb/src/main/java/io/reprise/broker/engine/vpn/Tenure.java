@@ -9,6 +9,7 @@ import io.reprise.broker.engine.duty.Checkpointer;
 import io.reprise.broker.engine.duty.Compactor;
 import io.reprise.broker.engine.duty.Duty;
 import io.reprise.broker.engine.duty.OwnershipWatch;
+import io.reprise.broker.engine.duty.PublisherEvictor;
 import io.reprise.broker.engine.duty.Reclaimer;
 import io.reprise.broker.engine.duty.SnapshotSweeper;
 import io.reprise.broker.engine.duty.SteadyDuty;
@@ -184,6 +185,12 @@ final class Tenure implements VpnEpoch {
         every(settings.snapshotFlushInterval(), "direct snapshots", live::flush);
         every(settings.dutyInterval(), "history", live::age);
         every(settings.dutyInterval(), "upload sweep", new UploadSweeper(core));
+        if (settings.maxPublisherIds() > 0) {
+            every(
+                    settings.dutyInterval(),
+                    "publisher id eviction",
+                    new PublisherEvictor(core, settings.maxPublisherIds()));
+        }
         every(settings.dutyInterval(), "access", access);
         ownershipChecks =
                 threads.ownership().start(checkInterval(store, settings).toMillis(), ownershipWatch);

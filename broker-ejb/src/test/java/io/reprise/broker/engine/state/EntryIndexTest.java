@@ -2,6 +2,7 @@ package io.reprise.broker.engine.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +74,39 @@ class EntryIndexTest {
         release(101, 180);
 
         assertThat(index.mostlyDead(3, 16_384, 1)).containsExactly(2L);
+    }
+
+    @Test
+    void backgroundTasksExamineOnlyBlocksWithWork() {
+        for (int entry = 1; entry <= 10_000; entry++) {
+            index.append(entry, entry * 10L, 10, BODY_BYTES, 10, 0, LoggedPart.NONE);
+        }
+        assertThat(index.candidateBlocks()).isZero();
+
+        release(50_000, 50_008);
+        assertThat(index.candidateBlocks()).isOne();
+        assertThat(index.mostlyDead(5_000, 16_384, 50)).isEmpty();
+        assertThat(index.mostlyDead(5_001, 16_384, 50)).containsExactly(5_000L);
+
+        index.shrunk(5_000, BODY_BYTES / 10);
+        assertThat(index.mostlyDead(5_001, 16_384, 50)).isEmpty();
+        assertThat(index.candidateBlocks()).isZero();
+    }
+
+    @Test
+    void aBlockOfSingleMessagesAllocatesLessThanTenBytesPerEntry() {
+        for (int entry = 1; entry < 1_024; entry++) {
+            index.append(entry, entry, 1, 1_100, 1, 0, LoggedPart.NONE);
+        }
+        byte[] stored = index.serialize(512);
+        index.load(IndexBlock.load(512, stored)); // loads the classes
+        var thread = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = thread.getCurrentThreadAllocatedBytes();
+
+        IndexBlock block = IndexBlock.load(512, stored);
+
+        long allocated = thread.getCurrentThreadAllocatedBytes() - before;
+        assertThat(allocated).isLessThan(10L * block.existing);
     }
 
     private void release(long from, long to) {

@@ -17,6 +17,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -302,6 +303,15 @@ public final class InMemoryVpnStore implements VpnStore {
     }
 
     @Override
+    public byte @Nullable [] readBody(long commitNo, int bodyBytes, int offset, int length) {
+        return read(() -> Optional.ofNullable(rows.log.get(commitNo)))
+                .filter(entry -> entry.bodyBytes() == bodyBytes)
+                .map(LogEntry::body)
+                .map(body -> Arrays.copyOfRange(body, offset, offset + length))
+                .orElse(null);
+    }
+
+    @Override
     public long upload(byte[] content) {
         return act(Call.UPLOAD, () -> {
             long upload = ++rows.uploadsMade;
@@ -331,13 +341,15 @@ public final class InMemoryVpnStore implements VpnStore {
     }
 
     @Override
-    public void rewriteEntry(LogEntry compacted) {
-        guarded(Call.REWRITE_ENTRY, () -> {
-            LogEntry before = rows.log.get(compacted.commitNo());
-            if (before != null && before.nonce() == compacted.nonce()) {
-                rows.log.put(compacted.commitNo(), compacted);
-            }
-        });
+    public void rewriteEntries(List<LogEntry> entries) {
+        guarded(
+                Call.REWRITE_ENTRY,
+                () -> entries.forEach(compacted -> {
+                    LogEntry before = rows.log.get(compacted.commitNo());
+                    if (before != null && before.nonce() == compacted.nonce()) {
+                        rows.log.put(compacted.commitNo(), compacted);
+                    }
+                }));
     }
 
     @Override

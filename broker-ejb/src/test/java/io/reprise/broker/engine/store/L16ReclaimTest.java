@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.reprise.broker.model.store.LogEntry;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -121,6 +123,10 @@ class L16ReclaimTest {
         LogEntry compacted = compacted(written, written.nonce());
 
         store.rewriteEntry(compacted);
+
+        assertThat(store.readBody(first, compacted.bodyBytes(), 1, compacted.bodyBytes() - 1))
+                .isEqualTo(Arrays.copyOfRange(Objects.requireNonNull(compacted.body()), 1, compacted.bodyBytes()));
+        assertThat(store.readBody(first, written.bodyBytes(), 0, 1)).isNull();
 
         assertThat(store.readEntries(first, 1, 100))
                 .first()

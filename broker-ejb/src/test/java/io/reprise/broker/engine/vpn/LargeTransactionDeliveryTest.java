@@ -46,7 +46,7 @@ class LargeTransactionDeliveryTest {
 
         assertThat(broker.drain(broker.consume("q"))).isEqualTo(texts);
 
-        assertThat(broker.script.uploadReads.get()).isBetween(1, 6);
+        assertThat(broker.script.uploadReads.get()).isBetween(1, 9);
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,8 @@ final class ScriptedStore implements VpnStore {
 
         private final Set<UploadRef> uploads = ConcurrentHashMap.newKeySet();
         final AtomicInteger uploadReads = new AtomicInteger();
+        final AtomicInteger rewrites = new AtomicInteger();
+        final AtomicLong bytesRead = new AtomicLong();
 
         /** How many uploads were made and not deleted. */
         int uploads() {
@@ -167,7 +170,7 @@ final class ScriptedStore implements VpnStore {
 
     @Override
     public List<LogEntry> readHeads(long fromCommitNo, long toCommitNo) {
-        return rows.readHeads(fromCommitNo, toCommitNo);
+        return counted(rows.readHeads(fromCommitNo, toCommitNo));
     }
 
     @Override
@@ -178,7 +181,22 @@ final class ScriptedStore implements VpnStore {
     @Override
     public List<LogEntry> readEntries(long fromCommitNo, int maxEntries, long maxBytes) {
         script.reading.run();
-        return rows.readEntries(fromCommitNo, maxEntries, maxBytes);
+        return counted(rows.readEntries(fromCommitNo, maxEntries, maxBytes));
+    }
+
+    private List<LogEntry> counted(List<LogEntry> entries) {
+        for (LogEntry entry : entries) {
+            byte[] body = entry.body();
+            script.bytesRead.addAndGet((long) entry.head().length + (body == null ? 0 : body.length));
+        }
+        return entries;
+    }
+
+    @Override
+    public byte @Nullable [] readBody(long commitNo, int bodyBytes, int offset, int length) {
+        script.reading.run();
+        script.bytesRead.addAndGet(length);
+        return rows.readBody(commitNo, bodyBytes, offset, length);
     }
 
     @Override
@@ -191,6 +209,7 @@ final class ScriptedStore implements VpnStore {
     @Override
     public byte @Nullable [] readUpload(UploadRef upload, int offset, int length) {
         script.uploadReads.incrementAndGet();
+        script.bytesRead.addAndGet(length);
         return rows.readUpload(upload, offset, length);
     }
 
@@ -206,8 +225,9 @@ final class ScriptedStore implements VpnStore {
     }
 
     @Override
-    public void rewriteEntry(LogEntry compacted) {
-        rows.rewriteEntry(compacted);
+    public void rewriteEntries(List<LogEntry> compacted) {
+        script.rewrites.incrementAndGet();
+        rows.rewriteEntries(compacted);
     }
 
     @Override

@@ -11,6 +11,7 @@ public final class TestSettings {
     private int intakeKib = defaults.intakeKib();
     private int promotionKib = defaults.promotionKib();
     private long cacheBytes = defaults.cacheBytes();
+    private long maxPublisherIds = defaults.maxPublisherIds();
     private Duration checkpointInterval = defaults.checkpointInterval();
     private Duration dutyInterval = defaults.dutyInterval();
     private Duration replayLogWait = defaults.replayLogWait();
@@ -72,6 +73,11 @@ public final class TestSettings {
         return this;
     }
 
+    public TestSettings withMaxPublisherIds(long value) {
+        maxPublisherIds = value;
+        return this;
+    }
+
     public EngineSettings build() {
         return new EngineSettings(
                 node,
@@ -84,6 +90,7 @@ public final class TestSettings {
                 leastMarkAge,
                 forcedMarkAge,
                 replayLogWait,
-                snapshotFlushInterval);
+                snapshotFlushInterval,
+                maxPublisherIds);
     }
 }

@@ -1,0 +1,51 @@
+package io.reprise.broker.engine.state;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The index blocks that may have work for a background task, so that it need not scan the others. Not thread-safe. */
+final class CandidateBlocks {
+    private final TreeMap<Long, IndexBlock> blocks = new TreeMap<>();
+    private @Nullable IndexBlock lastAdded;
+
+    interface EntryTest {
+        boolean test(IndexBlock block, int slot);
+    }
+
+    void add(IndexBlock block) {
+        if (block != lastAdded) {
+            blocks.put(block.firstCommitNo, block);
+            lastAdded = block;
+        }
+    }
+
+    /** Returns up to {@code max} matching entries before {@code tailFrom}, in order. Drops the blocks that have no match. */
+    List<Long> select(long tailFrom, int max, EntryTest wanted) {
+        List<Long> selected = new ArrayList<>();
+        lastAdded = null;
+        Iterator<IndexBlock> candidates = blocks.headMap(tailFrom).values().iterator();
+        while (selected.size() < max && candidates.hasNext()) {
+            IndexBlock block = candidates.next();
+            boolean matched = false;
+            for (int slot = 0; slot < block.filled && selected.size() < max; slot++) {
+                if (wanted.test(block, slot)) {
+                    matched = true;
+                    if (block.firstCommitNo + slot < tailFrom) {
+                        selected.add(block.firstCommitNo + slot);
+                    }
+                }
+            }
+            if (!matched) {
+                candidates.remove();
+            }
+        }
+        return selected;
+    }
+
+    int size() {
+        return blocks.size();
+    }
+}

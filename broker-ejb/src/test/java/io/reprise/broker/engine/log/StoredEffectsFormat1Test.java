@@ -1,0 +1,54 @@
+package io.reprise.broker.engine.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.model.management.TransactionState;
+import io.reprise.broker.model.management.TransactionView;
+import io.reprise.broker.model.publish.BranchId;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Compares effects with their golden files, one per tag. Databases hold these bytes, so the files never change. */
+class StoredEffectsFormat1Test {
+    private static final long TIME = 1_700_000_000_000L;
+    private static final BranchId BRANCH = new BranchId(131_077, new byte[] {1, 2, 3}, new byte[] {4});
+
+    static Stream<Arguments> effects() {
+        return Stream.of(
+                Arguments.of(
+                        21,
+                        List.of(
+                                resolved(TransactionState.HEURISTICALLY_COMMITTED),
+                                resolved(TransactionState.HEURISTICALLY_ROLLED_BACK))),
+                Arguments.of(22, List.of(new Effect.BranchForgotten(BRANCH))),
+                Arguments.of(23, List.of(new Effect.Recounted(300, 2, -70_000), new Effect.Recounted(1, 1, 5))),
+                Arguments.of(24, List.of(new Effect.ReplaySkipped(300, 2, 900_000, 900_199, 150))),
+                Arguments.of(50, List.of(new Effect.PublisherForgotten("sensor-ü"))));
+    }
+
+    private static Effect resolved(TransactionState state) {
+        return new Effect.BranchResolved(new TransactionView(BRANCH, state, "node-ü", TIME, 300, 2));
+    }
+
+    @ParameterizedTest
+    @MethodSource("effects")
+    void readsAndWritesTheStoredBytes(int tag, List<Effect> effects) throws IOException {
+        EntryHead head = new EntryHead(1_000_001, TIME, 1_337, 113_856, List.of(), effects);
+        try (InputStream file = getClass().getResourceAsStream("effect-" + tag + "-format-1.hex")) {
+            byte[] golden = HexFormat.of()
+                    .parseHex(
+                            new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.US_ASCII).strip());
+
+            assertThat(EntryCodec.decode(golden)).isEqualTo(head);
+            assertThat(EntryCodec.encode(head)).isEqualTo(golden);
+        }
+    }
+}

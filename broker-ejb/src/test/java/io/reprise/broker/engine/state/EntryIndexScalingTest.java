@@ -1,0 +1,49 @@
+package io.reprise.broker.engine.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The index of a backlog that was sent one message at a time, which is its worst case. */
+@Tag("bench")
+class EntryIndexScalingTest {
+    @ParameterizedTest
+    @ValueSource(ints = {1_000_000, 10_000_000})
+    void staysSmallAndIsNotScanned(int entries) {
+        long empty = heapBytes();
+        EntryIndex index = new EntryIndex();
+        for (int entry = 1; entry <= entries; entry++) {
+            index.append(entry, entry, 1, 1_100, 1, 0, LoggedPart.NONE);
+        }
+        double bytes = (double) (heapBytes() - empty) / entries;
+        long scanNanos = Long.MAX_VALUE;
+        for (int round = 0; round < 10; round++) {
+            long start = System.nanoTime();
+            List<Long> found = index.mostlyDead(entries, 16_384, 50);
+            scanNanos = Math.min(scanNanos, System.nanoTime() - start);
+            assertThat(found).isEmpty();
+        }
+        long start = System.nanoTime();
+        index.forgetReferences(new LogTotals());
+        LongStream.rangeClosed(1, entries).forEach(index::refer);
+        index.buryUnreferenced();
+        double recountSeconds = (System.nanoTime() - start) / 1e9;
+
+        System.out.printf(
+                "scaling: %d entries: %.1f B each, search %d ns, recount %.1f s%n",
+                entries, bytes, scanNanos, recountSeconds);
+        assertThat(bytes).isLessThan(8);
+        assertThat(scanNanos).isLessThan(100_000);
+        assertThat(recountSeconds).isLessThan(5);
+    }
+
+    private static long heapBytes() {
+        System.gc();
+        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    }
+}
