@@ -534,6 +534,7 @@
                         <propertyref prefix="reprise."/>
                       </syspropertyset>
                       <sysproperty key="slf4j.internal.verbosity" value="ERROR"/>
+                      <jvmarg line="-Xms1g -XX:+AlwaysPreTouch -XX:+UseTransparentHugePages"/>
                       <sysproperty key="bench.folder" value="${project.build.directory}/bench"/>
                     </java>
                   </target>

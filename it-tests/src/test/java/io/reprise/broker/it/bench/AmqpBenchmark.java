@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -59,6 +60,8 @@ final class AmqpBenchmark {
                 WildFlyServer server = WildFlyServer.create(settings(folder, database))) {
             server.start();
             URI artemis = openArtemis(server.management());
+            server.stop();
+            server.start();
             server.management().deploy(BrokerEar.file());
             RepriseClient client = new RepriseClient(server.httpUri(), USER.name(), USER.password());
             client.awaitReady(LIMIT);
@@ -82,7 +85,7 @@ final class AmqpBenchmark {
         return ServerSettings.in(folder.resolve("amqp-server"))
                 .withConfiguration(ServerConfiguration.reprise().withArtemis())
                 .withDatabase(database)
-                .withJavaOptions("-Xms2g", "-Xmx2g")
+                .withJavaOptions(BenchOptions.serverJavaOptions())
                 .withProperties(BenchOptions.engineKeys())
                 .withProperties(Listeners.onFreePort("amqp"))
                 .withProperties(Listeners.onFreePort("mqtt"))
@@ -106,21 +109,21 @@ final class AmqpBenchmark {
         return URI.create("amqp://127.0.0.1:" + port);
     }
 
-    /** Round 0 is the warm-up. The brokers take turns going first. */
+    /** The brokers take turns going first. */
     private static void compare(List<Row> rows, Map<Peer, URI> brokers, BenchOptions options, Report report)
             throws Exception {
         List<Peer> turns = new ArrayList<>(options.peers());
-        for (int round = 0; round <= options.rounds(); round++) {
+        for (int round = options.firstRound(); round <= options.rounds(); round++) {
             for (Row row : rows) {
                 for (Peer peer : turns) {
-                    double rate = measure(
+                    Sample sample = measure(
                             new JmsConnectionFactory(
                                     USER.name(), USER.password(), brokers.get(peer) + row.uriOptions()),
                             row,
                             options);
-                    System.out.printf("round %d  %-18s %-8s %9.0f/s%n", round, row.name(), peer.label(), rate);
+                    sample.print(round, row.name(), peer.label());
                     if (round > 0) {
-                        report.add(row.name(), "messages/s", peer, rate);
+                        report.addRate(row.name(), "Qpid JMS, publish to consume", peer == Peer.REPRISE, sample);
                     }
                 }
             }
@@ -129,11 +132,12 @@ final class AmqpBenchmark {
     }
 
     /** Returns the rate at which one auto-acknowledging listener receives, and leaves the queue empty. */
-    private static double measure(ConnectionFactory factory, Row row, BenchOptions options) throws Exception {
+    private static Sample measure(ConnectionFactory factory, Row row, BenchOptions options) throws Exception {
         Semaphore ahead = new Semaphore(options.ahead());
         LongAdder received = new LongAdder();
         try (JMSContext context = factory.createContext()) {
             Window window = Window.after(options.warmUp(), options.window());
+            CompletableFuture<CpuTime> cpu = CpuTime.during(window);
             context.createConsumer(context.createQueue(QUEUE)).setMessageListener(message -> {
                 if (window.contains(System.nanoTime())) {
                     received.increment();
@@ -141,8 +145,8 @@ final class AmqpBenchmark {
                 ahead.release();
             });
             List<Sender> senders = new CopyOnWriteArrayList<>();
-            new Load(row.senders(), window).run(Thread::new, () -> {
-                Sender sender = new Sender(factory, QUEUE, row.messagesPerCommit());
+            Measured sent = new Load(row.senders(), window).run(Thread::new, () -> {
+                Sender sender = new Sender(factory, QUEUE, row.messagesPerCommit(), Sender.BODY_BYTES);
                 senders.add(sender);
                 return () -> {
                     acquire(ahead, row.messagesPerCommit());
@@ -153,7 +157,7 @@ final class AmqpBenchmark {
             for (Sender sender : senders) {
                 sender.close();
             }
-            return window.perSecond(received.sum());
+            return new Sample(sent.withPerSecond(window.perSecond(received.sum())), cpu.get());
         }
     }
 

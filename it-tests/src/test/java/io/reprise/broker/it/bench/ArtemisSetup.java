@@ -1,12 +1,9 @@
 package io.reprise.broker.it.bench;
 
 import io.reprise.broker.it.server.ServerManagement;
-import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
-import org.wildfly.plugin.tools.server.ServerManager;
 
 /**
  * Makes the server's own broker ready: queues; enough connections and threads for every sender and session; and a session's own
@@ -23,11 +20,9 @@ final class ArtemisSetup {
         this.management = management;
     }
 
+    /** The server must be restarted afterwards. */
     void run() {
-        Long timeout = Long.getLong("bench.journalTimeout");
-        if (timeout != null) {
-            write(server(), "journal-buffer-timeout", new ModelNode(timeout));
-        }
+        write(server(), "journal-buffer-timeout", new ModelNode(Long.getLong("bench.journalTimeout", 4_000)));
         write(address("pooled-connection-factory", "activemq-ra"), "max-pool-size", new ModelNode(ENOUGH));
         write(address("pooled-connection-factory", "activemq-ra"), "allow-local-transactions", new ModelNode(true));
         write(server(), "thread-pool-max-size", new ModelNode(ENOUGH));
@@ -37,15 +32,33 @@ final class ArtemisSetup {
                 new ModelNode(ENOUGH));
         for (String queue : BenchRow.queues()) {
             if (!queue.equals(BenchRow.PUBLISH_QUEUE)) {
-                ModelNode unpaged = Operations.createAddOperation(address("address-setting", "jms.queue." + queue));
-                unpaged.get("max-size-bytes").set(NO_PAGING_BELOW_BYTES);
-                management.call(unpaged);
+                disablePaging("jms.queue." + queue);
             }
             ModelNode add = Operations.createAddOperation(address("jms-queue", queue));
             add.get("entries").add(jndiName(queue));
             management.call(add);
         }
-        reload();
+        addFanOut();
+    }
+
+    private void addFanOut() {
+        String topicAddress = "jms.topic." + Sender.TOPIC;
+        disablePaging(topicAddress);
+        ModelNode topic = Operations.createAddOperation(address("jms-topic", Sender.TOPIC));
+        topic.get("entries").add("java:/jms/topic/" + Sender.TOPIC);
+        management.call(topic);
+        for (String queue : BenchRow.FAN_OUT_QUEUES) {
+            ModelNode add = Operations.createAddOperation(address("queue", queue));
+            add.get("queue-address").set(topicAddress);
+            add.get("durable").set(true);
+            management.call(add);
+        }
+    }
+
+    private void disablePaging(String match) {
+        ModelNode unpaged = Operations.createAddOperation(address("address-setting", match));
+        unpaged.get("max-size-bytes").set(NO_PAGING_BELOW_BYTES);
+        management.call(unpaged);
     }
 
     /** Where a queue of it is bound. */
@@ -53,9 +66,9 @@ final class ArtemisSetup {
         return "java:/jms/queue/" + queue;
     }
 
-    /** Takes off what a row left. */
-    void purge(String queue) {
-        management.call(Operations.createOperation("remove-messages", address("jms-queue", queue)));
+    ModelNode onQueue(String operation, String queue) {
+        String kind = BenchRow.FAN_OUT_QUEUES.contains(queue) ? "queue" : "jms-queue";
+        return management.call(Operations.createOperation(operation, address(kind, queue)));
     }
 
     /** Which journal it found. */
@@ -71,18 +84,6 @@ final class ArtemisSetup {
     private void write(ModelNode address, String attribute, ModelNode value) {
         ModelNode write = Operations.createWriteAttributeOperation(address, attribute, value);
         management.call(write);
-    }
-
-    private void reload() {
-        try {
-            ServerManager.builder()
-                    .client(management.client())
-                    .shutdownOnClose(false)
-                    .standalone()
-                    .reloadIfRequired(2, TimeUnit.MINUTES);
-        } catch (IOException failure) {
-            throw new IllegalStateException("The server can't be reloaded", failure);
-        }
     }
 
     private static ModelNode server() {

@@ -1,6 +1,5 @@
 package io.reprise.broker.it.bench;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
@@ -9,25 +8,16 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 
 /** Packs the application: for both brokers the same classes, only the descriptors name the broker. */
 final class BenchArchive {
-    /** The queue of Reprise's bean without a transaction. */
-    static final String DUPS_OK_QUEUE = "bench-dups-ok";
-
     private final Peer peer;
-    private final List<Integer> sessions;
+    private final List<BenchBean> deployed;
 
-    private BenchArchive(Peer peer, List<Integer> sessions) {
+    private BenchArchive(Peer peer, List<BenchBean> deployed) {
         this.peer = peer;
-        this.sessions = sessions;
+        this.deployed = deployed;
     }
 
-    /** With a bean for each of these numbers of sessions, on a queue of its own. */
-    static WebArchive of(Peer peer, List<Integer> sessions) {
-        return new BenchArchive(peer, sessions).create();
-    }
-
-    /** The queue whose bean has so many sessions. */
-    static String queueWith(int sessions) {
-        return "bench-mdb-" + sessions;
+    static WebArchive of(Peer peer, BenchBean... beans) {
+        return new BenchArchive(peer, List.of(beans)).create();
     }
 
     private WebArchive create() {
@@ -41,7 +31,10 @@ final class BenchArchive {
                         Load.StepFactory.class,
                         Measured.class,
                         MeasuringServlet.class,
+                        PacedSender.class,
                         Received.class,
+                        RelayingBean.class,
+                        TimingBean.class,
                         ReplayServlet.class,
                         Sender.class,
                         Window.class)
@@ -64,15 +57,7 @@ final class BenchArchive {
 
     private String ejbJarXml() {
         StringBuilder beans = new StringBuilder();
-        for (int count : sessions) {
-            beans.append(bean(queueWith(count), "Container", peer.activation(queueWith(count), count)));
-        }
-        if (peer != Peer.MACHINERY) {
-            beans.append(bean(BenchRow.XA_QUEUE, "Container", peer.activation(BenchRow.XA_QUEUE, 15)));
-        }
-        if (peer == Peer.REPRISE) {
-            beans.append(bean(DUPS_OK_QUEUE, "Bean", dupsOk()));
-        }
+        deployed.forEach(bean -> beans.append(bean(bean)));
         return """
                 <ejb-jar xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0">
                   <enterprise-beans>
@@ -81,13 +66,7 @@ final class BenchArchive {
                 """.formatted(beans);
     }
 
-    private Map<String, String> dupsOk() {
-        Map<String, String> properties = new HashMap<>(peer.activation(DUPS_OK_QUEUE, BenchRow.DUPS_OK.sessions()));
-        properties.put("acknowledgeMode", "Dups-ok-acknowledge");
-        return properties;
-    }
-
-    private static String bean(String queue, String transactions, Map<String, String> properties) {
+    private String bean(BenchBean bean) {
         return """
                     <message-driven>
                       <ejb-name>%s</ejb-name>
@@ -98,10 +77,10 @@ final class BenchArchive {
                 %s      </activation-config>
                     </message-driven>
                 """.formatted(
-                        queue,
-                        (queue.equals(BenchRow.XA_QUEUE) ? InsertingBean.class : CountingBean.class).getName(),
-                        transactions,
-                        text(properties));
+                        bean.queue(),
+                        bean.type().getName(),
+                        bean == BenchBean.DUPS_OK ? "Bean" : "Container",
+                        text(bean.activation(peer)));
     }
 
     private static String text(Map<String, String> properties) {

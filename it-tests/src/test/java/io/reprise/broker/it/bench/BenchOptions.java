@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * What is to be measured, from system properties.
  *
  * @param rounds {@code bench.rounds}: how often each row is measured with each broker
+ * @param firstRound rounds before 1 are discarded; {@code bench.warmUpRounds} is their number
  * @param window {@code bench.seconds}: how long each time
  * @param rows {@code bench.rows}: names or beginnings of names, comma between them; empty for all
  * @param exact {@code bench.exact}: whether {@code rows} holds whole names only
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  */
 record BenchOptions(
         int rounds,
+        int firstRound,
         Duration window,
         List<String> rows,
         boolean exact,
@@ -38,6 +40,7 @@ record BenchOptions(
         List<String> peers = list("bench.peers");
         return new BenchOptions(
                 Integer.getInteger("bench.rounds", 4),
+                1 - Integer.getInteger("bench.warmUpRounds", 2),
                 Duration.ofSeconds(Integer.getInteger("bench.seconds", 4)),
                 list("bench.rows"),
                 Boolean.getBoolean("bench.exact"),
@@ -48,6 +51,11 @@ record BenchOptions(
                 Integer.getInteger("bench.replayed", 200_000),
                 Math.max(1, Integer.getInteger("bench.streams", 5_000)),
                 Boolean.getBoolean("bench.binlog"));
+    }
+
+    /** Touching the heap in advance keeps page faults out of the measurements. */
+    static String[] serverJavaOptions() {
+        return new String[] {"-Xms2g", "-Xmx2g", "-XX:+AlwaysPreTouch", "-XX:+UseTransparentHugePages"};
     }
 
     /** A fresh database in this folder. */

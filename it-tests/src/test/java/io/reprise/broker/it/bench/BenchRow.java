@@ -1,77 +1,156 @@
 package io.reprise.broker.it.bench;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/**
- * What is measured of both brokers.
- *
- * @param name in tables and {@code -Dbench.rows}
- * @param senders threads that send
- * @param messages in one transaction; 1 for none
- * @param sessions of the bean that receives; 0 for none, then sending is measured
- * @param queue where to
- */
-record BenchRow(String name, int senders, int messages, int sessions, String queue) {
-    /** Session counts of the beans that are deployed. */
-    static final List<Integer> SESSIONS = List.of(15, 45);
-
-    /** Artemis never pages this one. */
-    static final String UNPAGED_QUEUE = "bench-unpaged";
-
-    /** The bean of a container's transactions that the log is replayed to. */
-    static final String TRANSACTED_QUEUE = BenchArchive.queueWith(15);
-
-    /** Live messages to the bean without a transaction, Reprise alone: what its replay stands beside. */
-    static final BenchRow DUPS_OK = new BenchRow("mdb-15-dups-ok", 20, 1, 15, BenchArchive.DUPS_OK_QUEUE);
-
-    private static final Set<String> LOGGED = Set.of("publish-16", "publish-64", "batch-1", "mdb-15");
-    static final String XA_QUEUE = "bench-xa";
+/** A row of the results, and how to measure it. */
+record BenchRow(String name, String workload, Kind kind, Measurement measurement) {
+    /** The only queue that Artemis pages. */
     static final String PUBLISH_QUEUE = "bench-publish";
 
-    static List<BenchRow> all() {
-        List<BenchRow> rows = new ArrayList<>();
-        for (int senders : new int[] {1, 4, 16, 64}) {
-            rows.add(new BenchRow("publish-" + senders, senders, 1, 0, PUBLISH_QUEUE));
-        }
-        for (int senders : new int[] {1, 4}) {
-            rows.add(new BenchRow("batch-" + senders, senders, 100, 0, PUBLISH_QUEUE));
-        }
-        for (int sessions : SESSIONS) {
-            // As many senders as sessions, and a third more: the beans never wait for them.
-            rows.add(new BenchRow("mdb-" + sessions, sessions * 4 / 3, 1, sessions, BenchArchive.queueWith(sessions)));
-        }
-        rows.add(new BenchRow("mdb-15-xa", 20, 1, 15, XA_QUEUE));
-        return rows;
+    static final String UNPAGED_QUEUE = "bench-unpaged";
+    static final List<String> FAN_OUT_QUEUES =
+            IntStream.range(0, 10).mapToObj(i -> Sender.TOPIC + i).toList();
+
+    private static final Traffic STANDARD = Traffic.to(BenchBean.STANDARD);
+
+    enum Kind {
+        RATE,
+        LATENCY,
+        RATE_AND_LATENCY,
+        /** A rate that has no counterpart on Artemis. */
+        UNPAIRED
     }
 
-    /** Every queue that a row uses. */
+    interface Measurement {
+        Sample run(Workloads on) throws Exception;
+    }
+
+    /** The selected rows. The name {@code compared} selects the main comparison. */
+    static List<BenchRow> selected(BenchOptions options) {
+        return Stream.concat(
+                        Stream.concat(beans(), sends())
+                                .filter(row -> options.wants(row.name)
+                                        || options.rows().contains("compared")),
+                        Stream.concat(variants(), upperBounds()).filter(row -> options.wants(row.name)))
+                .toList();
+    }
+
+    /** The queues that are addressed by name. */
     static List<String> queues() {
-        List<String> queues = new ArrayList<>(List.of(PUBLISH_QUEUE, UNPAGED_QUEUE, XA_QUEUE));
-        SESSIONS.forEach(sessions -> queues.add(BenchArchive.queueWith(sessions)));
-        return queues;
+        return Stream.concat(
+                        Stream.of(PUBLISH_QUEUE, UNPAGED_QUEUE, RelayingBean.TARGET),
+                        Stream.of(BenchBean.values()).map(BenchBean::queue))
+                .toList();
     }
 
-    /**
-     * The same without paging, as a row of its own: a queue that nobody reads soon makes Artemis page, which is what it ships with
-     * and not the fastest it can.
-     */
-    Optional<BenchRow> unpaged() {
-        boolean grows = sessions == 0 && senders != 4 && !queue.equals(UNPAGED_QUEUE);
-        return grows
-                ? Optional.of(new BenchRow(name + "-unpaged", senders, messages, sessions, UNPAGED_QUEUE))
-                : Optional.empty();
+    private static Stream<BenchRow> beans() {
+        return Stream.of(
+                rate("mdb-1", "Transacted bean, 1 session", on -> on.deliver(Traffic.to(BenchBean.SINGLE))),
+                rate("mdb-15", "Transacted bean, 15 sessions", on -> on.deliver(STANDARD)),
+                new BenchRow("mdb-15-latency", "Send to bean at half load", Kind.LATENCY, Workloads::latency),
+                rate("mdb-45", "Transacted bean, 45 sessions", on -> on.deliver(Traffic.to(BenchBean.WIDE))),
+                rate("mdb-15-xa", "Bean inserts a row through XA", on -> on.deliver(Traffic.to(BenchBean.XA))),
+                rate(
+                        "mdb-15-batch",
+                        "Backlog; opt-in batches of 100, Artemis unbatched",
+                        on -> on.drain(BenchBean.BATCH)),
+                rate(
+                        "mdb-15-xa-batch",
+                        "Backlog, XA insert; opt-in batches of 100, Artemis unbatched",
+                        on -> on.drain(BenchBean.XA_BATCH)),
+                rate("mdb-15-forward", "Bean receives and forwards", on -> on.deliver(Traffic.to(BenchBean.FORWARD))),
+                rate("mdb-15-100b", "Bodies of 100 B", on -> on.deliver(STANDARD.withBody(100))),
+                rate("mdb-15-100kb", "Bodies of 100 KB", on -> on.deliver(STANDARD.withBody(100_000))));
     }
 
-    /** Whether it is measured with a replay log too, Reprise alone. */
-    boolean showsLogging() {
-        return LOGGED.contains(name);
+    private static Stream<BenchRow> sends() {
+        return Stream.of(
+                publish(1, UNPAGED_QUEUE),
+                publish(16, UNPAGED_QUEUE),
+                publish(64, UNPAGED_QUEUE),
+                batch(1, UNPAGED_QUEUE),
+                rate(
+                        "context-16",
+                        "A JMSContext per send, 16 threads",
+                        on -> on.sendWithContexts(Traffic.to(UNPAGED_QUEUE, 16))),
+                rate(
+                        "fan-out-10",
+                        "Sends to a topic with 10 queues, 16 threads",
+                        on -> on.send(Traffic.to(Sender.TOPIC, 16))),
+                unpaired("http-16", "HTTP publishing, 16 connections", on -> on.post(Traffic.to(UNPAGED_QUEUE, 16))));
     }
 
-    /** Whether the time of one step is a row too. */
-    boolean showsLatency() {
-        return senders == 1 && messages == 1;
+    private static Stream<BenchRow> variants() {
+        return Stream.of(
+                publish(1, PUBLISH_QUEUE),
+                publish(4, PUBLISH_QUEUE),
+                publish(16, PUBLISH_QUEUE),
+                publish(64, PUBLISH_QUEUE),
+                batch(1, PUBLISH_QUEUE),
+                batch(4, PUBLISH_QUEUE),
+                logged("publish-16", publish(16, PUBLISH_QUEUE).measurement),
+                logged("publish-64", publish(64, PUBLISH_QUEUE).measurement),
+                logged("batch-1", batch(1, PUBLISH_QUEUE).measurement),
+                logged("mdb-15", on -> on.deliver(STANDARD)),
+                unpaired("mdb-15-limited", "With a delivery limit", on -> on.deliverLimited(BenchBean.STANDARD)),
+                unpaired("mdb-45-limited", "With a delivery limit", on -> on.deliverLimited(BenchBean.WIDE)),
+                unpaired("mdb-15-dups-ok", "Dups-ok bean", on -> on.deliver(Traffic.to(BenchBean.DUPS_OK))),
+                unpaired("replay-dups-ok", "Replay to a Dups-ok bean", on -> on.replay(BenchBean.DUPS_OK)),
+                unpaired("replay-transacted", "Replay to a transacted bean", on -> on.replay(BenchBean.STANDARD)));
+    }
+
+    private static Stream<BenchRow> upperBounds() {
+        return Stream.concat(
+                Stream.of(1, 16, 64, 100, 256)
+                        .map(size ->
+                                unpaired("database-" + size, "Upper bound: JDBC inserts", on -> on.database(size))),
+                Stream.of(
+                        machinery("15", BenchBean.STANDARD),
+                        machinery("45", BenchBean.WIDE),
+                        machinery("15-xa", BenchBean.XA)));
+    }
+
+    private static BenchRow publish(int senders, String queue) {
+        return sending(
+                "publish",
+                "Single sends",
+                senders == 1 ? Kind.RATE_AND_LATENCY : Kind.RATE,
+                Traffic.to(queue, senders));
+    }
+
+    private static BenchRow batch(int senders, String queue) {
+        return sending(
+                "batch",
+                "100 sends per transaction",
+                Kind.RATE,
+                Traffic.to(queue, senders).inTransactions());
+    }
+
+    private static BenchRow sending(String name, String workload, Kind kind, Traffic traffic) {
+        boolean pages = traffic.destination().equals(PUBLISH_QUEUE);
+        String threads = traffic.senders() == 1 ? "1 thread" : traffic.senders() + " threads";
+        return new BenchRow(
+                name + "-" + traffic.senders() + (pages ? "" : "-unpaged"),
+                workload + ", " + threads + (pages ? "; Artemis pages" : ""),
+                kind,
+                on -> on.send(traffic));
+    }
+
+    private static BenchRow logged(String name, Measurement measurement) {
+        return unpaired(name + "-log", "With a replay log", on -> on.logged(measurement));
+    }
+
+    private static BenchRow machinery(String suffix, BenchBean bean) {
+        return unpaired("machinery-" + suffix, "Upper bound: the bean without a broker", on -> on.machinery(bean));
+    }
+
+    private static BenchRow rate(String name, String workload, Measurement measurement) {
+        return new BenchRow(name, workload, Kind.RATE, measurement);
+    }
+
+    private static BenchRow unpaired(String name, String workload, Measurement measurement) {
+        return new BenchRow(name, workload, Kind.UNPAIRED, measurement);
     }
 }

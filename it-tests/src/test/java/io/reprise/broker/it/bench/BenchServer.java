@@ -22,23 +22,25 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+import org.jboss.as.controller.client.helpers.Operations;
+import org.jboss.dmr.ModelNode;
+import org.jspecify.annotations.Nullable;
 
 /** One server with both brokers, and the application once for each. One thread. */
 final class BenchServer implements AutoCloseable {
     private static final Duration READY_LIMIT = Duration.ofMinutes(2);
-    private static final Duration RECLAIM_LIMIT = Duration.ofMinutes(1);
+    private static final Duration RECLAIM_LIMIT = Duration.ofSeconds(3);
     private static final Duration LOOK_EVERY = Duration.ofMillis(100);
     /** The block of the entry index that is being filled, and the one before. */
     private static final int ENTRIES_THAT_STAY = 1_500;
 
     private static final String LOG = "bench";
-    private static final String LOGGED_TOPIC = "bench/logged";
-
-    /** Nothing is trimmed within a measurement. */
-    private static final int LOG_MB = 20_000;
+    private static final Duration CALL_LIMIT = Duration.ofMinutes(5);
 
     private static final int HISTORY_THAT_STAYS = 1_000;
     private static final ApplicationUser USER = ApplicationUser.withGeneratedPassword(
@@ -47,6 +49,7 @@ final class BenchServer implements AutoCloseable {
     private final HttpClient http = HttpClient.newHttpClient();
     private final EmbeddedMariaDb database;
     private final WildFlyServer server;
+    private @Nullable RepriseClient client;
 
     private BenchServer(EmbeddedMariaDb database, WildFlyServer server) {
         this.database = database;
@@ -62,11 +65,13 @@ final class BenchServer implements AutoCloseable {
                         .with(new ApplicationDatasource(
                                 InsertingBean.DATASOURCE,
                                 ApplicationDatasource.Kind.XA,
-                                database.jdbcUrl(),
+                                jdbcUrl(database),
                                 database.user(),
                                 database.password())))
                 .withDatabase(database)
-                .withJavaOptions("-Xms2g", "-Xmx2g", "-XX:+AlwaysPreTouch", "-XX:+UseTransparentHugePages")
+                .withJavaOptions(BenchOptions.serverJavaOptions())
+                // The default delays each two-phase commit by milliseconds.
+                .withProperty("HornetqJournalEnvironmentBean.bufferFlushesPerSecond", "4000")
                 .withProperties(BenchOptions.engineKeys())
                 .withMdbPool(64)
                 .withUser(USER));
@@ -84,100 +89,74 @@ final class BenchServer implements AutoCloseable {
         }
     }
 
-    private void deploy(BenchOptions options) throws SQLException {
+    private void deploy(BenchOptions options) throws IOException, SQLException {
         try (Connection connection = database.connect();
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE DATABASE orders");
             statement.execute(
                     "CREATE TABLE " + InsertingBean.TABLE + " (id BIGINT AUTO_INCREMENT PRIMARY KEY, sent BIGINT)");
         }
-        if (options.peers().contains(Peer.ARTEMIS)) {
-            new ArtemisSetup(server.management()).run();
-            server.management().deploy(BenchArchive.of(Peer.ARTEMIS, BenchRow.SESSIONS));
-        }
-        // In any case: the table that the database alone is measured on is made after the broker's.
+        artemis().run();
+        tuneTransactions();
+        server.stop();
+        server.start();
         server.management().deploy(BrokerEar.file());
         client().awaitReady(READY_LIMIT);
-        if (options.peers().contains(Peer.REPRISE)) {
-            for (String queue : BenchRow.queues()) {
-                client().createQueue(queue, Map.of());
-            }
-            client().createQueue(BenchArchive.DUPS_OK_QUEUE, Map.of());
-            server.management().deploy(BenchArchive.of(Peer.REPRISE, BenchRow.SESSIONS));
+        BenchRow.queues().forEach(queue -> client().createQueue(queue, Map.of()));
+        for (String queue : BenchRow.FAN_OUT_QUEUES) {
+            client().createQueue(queue, Map.of());
+            client().subscribe(queue, Sender.TOPIC);
         }
+        options.peers().forEach(peer -> server.management().deploy(BenchArchive.of(peer, BenchBean.values())));
     }
 
-    /** Runs a row once and takes off what it left. */
-    Measured measure(Peer peer, BenchRow row, Duration warmUp, Duration window, int ahead)
-            throws IOException, InterruptedException {
-        Measured measured = ask(peer, query(row, ahead), warmUp, window);
-        purge(peer, row.queue());
-        return measured;
+    /** These settings apply to both brokers. */
+    private void tuneTransactions() throws IOException {
+        ModelNode transactions = Operations.createAddress("subsystem", "transactions");
+        ModelNode datasource =
+                Operations.createAddress("subsystem", "datasources", "xa-data-source", InsertingBean.DATASOURCE);
+        Stream.of(
+                        Operations.createWriteAttributeOperation(transactions, "use-journal-store", true),
+                        Operations.createWriteAttributeOperation(
+                                transactions,
+                                "journal-store-enable-async-io",
+                                artemisJournal().equals("libaio")),
+                        Operations.createWriteAttributeOperation(datasource, "validate-on-match", false),
+                        Operations.createWriteAttributeOperation(datasource, "prepared-statements-cache-size", 16))
+                .forEach(server.management()::call);
     }
 
-    /** The same of Reprise with a replay log that takes in every message. */
-    Measured measureLogged(BenchRow row, Duration warmUp, Duration window, int ahead)
-            throws IOException, InterruptedException {
-        client().createReplayLog(LOG, Map.of("maxSpoolUsage", LOG_MB));
-        Measured measured;
+    <T> T withReplayLog(int sizeMb, Callable<T> measurement) throws Exception {
+        client().createReplayLog(LOG, Map.of("maxSpoolUsage", sizeMb));
         try {
-            measured = ask(Peer.REPRISE, query(row, ahead), warmUp, window);
+            return measurement.call();
         } finally {
             client().deleteReplayLog(LOG);
         }
-        purge(Peer.REPRISE, row.queue());
-        return measured;
     }
 
-    /** Has so many messages replayed to the bean of a queue; none of them was on the queue before. */
-    Measured measureReplay(String queue, int messages) throws IOException, InterruptedException {
-        client().createReplayLog(LOG, Map.of("maxSpoolUsage", LOG_MB));
-        Measured measured;
-        try {
-            call(Peer.REPRISE, "POST", "replay?topic=" + LOGGED_TOPIC + "&count=" + messages);
-            client().subscribe(queue, LOGGED_TOPIC);
-            client().startReplay(queue, Map.of());
-            measured = Measured.parse(call(Peer.REPRISE, "GET", "replay?count=" + messages));
-            client().unsubscribe(queue, LOGGED_TOPIC);
-            client().awaitDrained(queue, READY_LIMIT);
-        } finally {
-            client().deleteReplayLog(LOG);
-        }
-        purge(Peer.REPRISE, queue);
-        return measured;
-    }
-
-    private static String query(BenchRow row, int ahead) {
-        return "queue=%s&threads=%d&messages=%d&ahead=%d"
-                .formatted(row.queue(), row.senders(), row.messages(), row.sessions() == 0 ? 0 : ahead);
-    }
-
-    /** The same of Reprise with a limit of deliveries, a delay and a dead message queue: what they cost a message that never fails. */
-    Measured measureLimited(BenchRow row, Duration warmUp, Duration window, int ahead)
-            throws IOException, InterruptedException {
-        client().changeQueue(row.queue(), Map.of("maxRedelivery", 4, "redeliveryDelayEnabled", true));
-        Measured measured = measure(Peer.REPRISE, row, warmUp, window, ahead);
-        client().changeQueue(row.queue(), Map.of("maxRedelivery", 0, "redeliveryDelayEnabled", false));
-        return measured;
-    }
-
-    /** What the server's beans and transactions do without a broker. */
-    Measured measureMachinery(int sessions, Duration warmUp, Duration window) throws IOException, InterruptedException {
+    /** Measures while an adapter without a broker calls the bean. */
+    Sample withMachinery(BenchBean bean, Callable<Sample> measurement) throws Exception {
         server.management().deploy(MachineryArchive.create());
-        server.management().deploy(BenchArchive.of(Peer.MACHINERY, List.of(sessions)));
+        server.management().deploy(BenchArchive.of(Peer.MACHINERY, bean));
         try {
-            return ask(Peer.MACHINERY, "queue=&threads=0&messages=1&ahead=0", warmUp, window);
+            return measurement.call();
         } finally {
             server.management().undeploy(Peer.MACHINERY.application());
             server.management().undeploy(MachineryArchive.NAME);
         }
     }
 
-    /** What the database does with rows of so many messages, without a broker. */
-    Measured measureDatabase(int messages, Duration warmUp, Duration window) throws Exception {
-        String url = database.jdbcUrl() + "?" + ServerSettings.JDBC_OPTIONS;
-        return new Load(1, Window.after(warmUp, window))
-                .run(Thread::new, () -> new DatabaseRate(url, database.user(), database.password(), messages));
+    Load.Step databaseWriter(int messagesPerRow) throws SQLException {
+        return new DatabaseRate(jdbcUrl(database), database.user(), database.password(), messagesPerRow);
+    }
+
+    Load.Step httpSender(String queue) {
+        return new HttpSender(server.httpUri(), queue, USER);
+    }
+
+    private static String jdbcUrl(EmbeddedMariaDb database) {
+        return database.jdbcUrl() + "?" + ServerSettings.JDBC_OPTIONS;
     }
 
     String databaseVersion() throws SQLException {
@@ -186,18 +165,20 @@ final class BenchServer implements AutoCloseable {
         }
     }
 
-    private Measured ask(Peer peer, String query, Duration warmUp, Duration window)
+    Measured ask(Peer peer, String action, Traffic traffic, Duration warmUp, Duration window)
             throws IOException, InterruptedException {
         return Measured.parse(call(
                 peer,
                 "GET",
-                "measure?%s&warmUpMillis=%d&windowMillis=%d".formatted(query, warmUp.toMillis(), window.toMillis())));
+                "measure?action=%s&%s&warmUpMillis=%d&windowMillis=%d"
+                        .formatted(action, traffic.query(), warmUp.toMillis(), window.toMillis())));
     }
 
-    private String call(Peer peer, String method, String path) throws IOException, InterruptedException {
+    String call(Peer peer, String method, String path) throws IOException, InterruptedException {
         URI address = server.httpUri().resolve("/bench-%s/%s".formatted(peer.label(), path));
         HttpResponse<String> response = http.send(
                 HttpRequest.newBuilder(address)
+                        .timeout(CALL_LIMIT)
                         .method(method, BodyPublishers.noBody())
                         .build(),
                 BodyHandlers.ofString());
@@ -207,20 +188,53 @@ final class BenchServer implements AutoCloseable {
         return response.body();
     }
 
-    private void purge(Peer peer, String queue) {
+    void setPaused(Peer peer, String queue, boolean paused) {
         if (peer == Peer.ARTEMIS) {
-            new ArtemisSetup(server.management()).purge(queue);
-            return;
+            artemis().onQueue(paused ? "pause" : "resume", queue);
+        } else {
+            client().changeQueue(queue, Map.of("egressEnabled", !paused));
         }
-        client().purge(queue);
-        // The room of what was purged is taken back in the background, which must not be measured with the next row.
-        Awaitility.await("the log to be reclaimed")
-                .atMost(RECLAIM_LIMIT)
-                .pollInterval(LOOK_EVERY)
-                .until(() -> number("SELECT COUNT(*) FROM log_entry") < ENTRIES_THAT_STAY
-                        && number("SELECT count FROM information_schema.innodb_metrics"
-                                        + " WHERE name = 'trx_rseg_history_len'")
-                                < HISTORY_THAT_STAYS);
+    }
+
+    long depth(Peer peer, String queue) {
+        return peer == Peer.ARTEMIS ? artemis().onQueue("count-messages", queue).asLong() : client().depth(queue);
+    }
+
+    void purge(Peer peer, String queue) {
+        if (peer == Peer.ARTEMIS) {
+            artemis().onQueue("remove-messages", queue);
+        } else {
+            client().purge(queue);
+        }
+    }
+
+    /** Reprise reclaims space in the background, which must not slow down the next measurement. */
+    void awaitReclaimed() throws SQLException {
+        try {
+            Awaitility.await("the log to be reclaimed")
+                    .atMost(RECLAIM_LIMIT)
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(LOOK_EVERY)
+                    .until(() -> logEntries() < ENTRIES_THAT_STAY && undoHistory() < HISTORY_THAT_STAYS);
+        } catch (ConditionTimeoutException stillThere) {
+            System.out.printf("Not reclaimed yet: %d log entries, %d undo logs%n", logEntries(), undoHistory());
+        }
+    }
+
+    private long undoHistory() throws SQLException {
+        return number("SELECT count FROM information_schema.innodb_metrics WHERE name = 'trx_rseg_history_len'");
+    }
+
+    long logEntries() throws SQLException {
+        return number("SELECT COUNT(*) FROM log_entry");
+    }
+
+    long databaseBytes() throws SQLException {
+        return number("SELECT SUM(file_size) FROM information_schema.innodb_sys_tablespaces");
+    }
+
+    long liveHeapBytes() throws IOException {
+        return IdleConnections.liveHeapBytes(server.pid());
     }
 
     private long number(String query) throws SQLException {
@@ -232,13 +246,19 @@ final class BenchServer implements AutoCloseable {
         }
     }
 
-    private RepriseClient client() {
-        return new RepriseClient(server.httpUri(), USER.name(), USER.password());
+    RepriseClient client() {
+        if (client == null) {
+            client = new RepriseClient(server.httpUri(), USER.name(), USER.password());
+        }
+        return client;
     }
 
-    /** The server's console so far. */
-    Path log() {
-        return server.log();
+    private ArtemisSetup artemis() {
+        return new ArtemisSetup(server.management());
+    }
+
+    String artemisJournal() throws IOException {
+        return ArtemisSetup.journal(Files.readAllLines(server.log()));
     }
 
     @Override

@@ -1,32 +1,82 @@
 package io.reprise.broker.it.bench;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
- * Processor time that two processes used; unlike rates it hardly depends on what else the machine does.
+ * CPU time in nanoseconds, by process. Requires Linux.
  *
- * @param engine of this process
- * @param database of the database's
+ * @param own of this JVM
+ * @param server of the brokers' processes that it started
+ * @param idle includes waiting for the disk
+ * @param elapsed wall-clock time
  */
-record CpuTime(Duration engine, Duration database) {
+record CpuTime(long own, long server, long database, long idle, long elapsed) {
+    private static final long NANOS_PER_TICK = 10_000_000;
 
-    static CpuTime now(long databasePid) {
+    static CpuTime now() {
+        Map<Boolean, Long> byIsDatabase = ProcessHandle.current()
+                .descendants()
+                .map(ProcessHandle::info)
+                .collect(Collectors.partitioningBy(
+                        process -> process.command().orElse("").endsWith("mariadbd"),
+                        Collectors.summingLong(CpuTime::used)));
         return new CpuTime(
-                used(ProcessHandle.current()),
-                ProcessHandle.of(databasePid).map(CpuTime::used).orElse(Duration.ZERO));
+                used(ProcessHandle.current().info()),
+                byIsDatabase.getOrDefault(false, 0L),
+                byIsDatabase.getOrDefault(true, 0L),
+                idleNanos(),
+                System.nanoTime());
+    }
+
+    /** Completes at the end of the window. */
+    static CompletableFuture<CpuTime> during(Window window) {
+        return at(window.toNanos()).thenCombine(at(window.fromNanos()), CpuTime::since);
     }
 
     CpuTime since(CpuTime before) {
-        return new CpuTime(engine.minus(before.engine), database.minus(before.database));
+        return new CpuTime(
+                own - before.own,
+                server - before.server,
+                database - before.database,
+                idle - before.idle,
+                elapsed - before.elapsed);
     }
 
-    /** Microseconds for each of so many messages. */
+    /** The share of all processors. */
+    double percent(long nanos) {
+        return 100.0 * nanos / elapsed / Runtime.getRuntime().availableProcessors();
+    }
+
+    /** For an engine that runs in this JVM. */
     String perMessage(long messages) {
         return "cpu/message: engine %5.1f µs, database %5.1f µs"
-                .formatted(engine.toNanos() / 1e3 / messages, database.toNanos() / 1e3 / messages);
+                .formatted(own / 1e3 / messages, database / 1e3 / messages);
     }
 
-    private static Duration used(ProcessHandle process) {
-        return process.info().totalCpuDuration().orElse(Duration.ZERO);
+    private static CompletableFuture<CpuTime> at(long nanos) {
+        return CompletableFuture.supplyAsync(
+                CpuTime::now,
+                CompletableFuture.delayedExecutor(nanos - System.nanoTime(), TimeUnit.NANOSECONDS, Runnable::run));
+    }
+
+    private static long used(ProcessHandle.Info process) {
+        return process.totalCpuDuration().orElse(Duration.ZERO).toNanos();
+    }
+
+    private static long idleNanos() {
+        try {
+            String[] ticks = Files.readAllLines(Path.of("/proc/stat")).get(0).split(" +", -1);
+            return (Long.parseLong(ticks[4]) + Long.parseLong(ticks[5])) * NANOS_PER_TICK;
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 }

@@ -41,11 +41,9 @@ public final class EngineBenchmark {
     private final BenchOptions options;
     private final Broker broker;
     private final MessageVpn vpn;
-    private final long databasePid;
     private final LongAdder published = new LongAdder();
 
-    private EngineBenchmark(BenchOptions options, Broker broker, long databasePid) {
-        this.databasePid = databasePid;
+    private EngineBenchmark(BenchOptions options, Broker broker) {
         this.options = options;
         this.broker = broker;
         this.vpn = broker.vpn(Broker.DEFAULT_VPN);
@@ -64,7 +62,7 @@ public final class EngineBenchmark {
                     EngineSettings.from(Configuration.read(System.getProperties()), "bench"),
                     InstantSource.system());
             try {
-                new EngineBenchmark(options, broker, database.pid()).run();
+                new EngineBenchmark(options, broker).run();
             } finally {
                 broker.close(Duration.ofSeconds(5));
             }
@@ -147,10 +145,10 @@ public final class EngineBenchmark {
     }
 
     private void measure(String row, Load load, Load.Step step) throws Exception {
-        CpuTime before = CpuTime.now(databasePid);
+        CpuTime before = CpuTime.now();
         long publishedBefore = published.sum();
         Measured measured = load.run(Thread::new, () -> step);
-        String cpu = CpuTime.now(databasePid).since(before).perMessage(published.sum() - publishedBefore);
+        String cpu = CpuTime.now().since(before).perMessage(published.sum() - publishedBefore);
         out.printf(
                 "%-12s %9.0f/s   p50 %8.0f µs   p99 %8.0f µs   %s%n",
                 row, measured.perSecond(), measured.p50Micros(), measured.p99Micros(), cpu);

@@ -27,7 +27,7 @@ record IdleConnections(long serverPid, URI listener, ApplicationUser user) {
             "414d515000010000" + "0000001102000000005310c00401a10178" + "0000001202000000005311c0050440434343";
 
     void measure(Report report) throws Exception {
-        long heapBefore = liveHeapBytes();
+        long heapBefore = liveHeapBytes(serverPid);
         long threadsBefore = count("task");
         long filesBefore = count("fd");
         List<Socket> sockets = new ArrayList<>();
@@ -41,7 +41,7 @@ record IdleConnections(long serverPid, URI listener, ApplicationUser user) {
                     openMqtt(socket, "idle-" + sockets.size());
                 }
             }
-            long bytesEach = (liveHeapBytes() - heapBefore) / CONNECTIONS;
+            long bytesEach = (liveHeapBytes(serverPid) - heapBefore) / CONNECTIONS;
             long threads = count("task") - threadsBefore;
             report.add("idle-" + listener.getScheme() + "-heap", "bytes each", Peer.REPRISE, (double) bytesEach);
             report.add("idle-" + listener.getScheme() + "-threads", "added", Peer.REPRISE, (double) threads);
@@ -85,7 +85,7 @@ record IdleConnections(long serverPid, URI listener, ApplicationUser user) {
     }
 
     /** The histogram follows a full collection and ends with the total bytes. */
-    private long liveHeapBytes() throws IOException {
+    static long liveHeapBytes(long serverPid) throws IOException {
         Process jcmd = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
                         Long.toString(serverPid),

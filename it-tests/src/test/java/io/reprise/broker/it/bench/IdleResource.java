@@ -13,7 +13,7 @@ final class IdleResource implements XAResource {
 
     @Override
     public int prepare(Xid xid) {
-        return XA_RDONLY;
+        return XA_OK;
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.reprise.broker.it.bench;
 
 import jakarta.annotation.Resource;
 import jakarta.ejb.EJBException;
-import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import java.sql.Connection;
@@ -22,9 +21,9 @@ public class InsertingBean implements MessageListener {
     public void onMessage(Message message) {
         try (Connection connection = orders.getConnection();
                 PreparedStatement insert = connection.prepareStatement("INSERT INTO " + TABLE + " (sent) VALUES (?)")) {
-            insert.setLong(1, message.getJMSTimestamp());
+            insert.setLong(1, System.currentTimeMillis());
             insert.executeUpdate();
-        } catch (SQLException | JMSException failure) {
+        } catch (SQLException failure) {
             throw new EJBException(failure);
         }
         Received.HERE.add();

@@ -2,10 +2,10 @@ package io.reprise.broker.it.bench;
 
 /** A sender that waits when it is too far ahead of the beans. One thread. */
 final class LimitedSender implements Load.Step {
-    private final Sender sender;
+    private final Load.Step sender;
     private final Received received;
 
-    LimitedSender(Sender sender, Received received) {
+    LimitedSender(Load.Step sender, Received received) {
         this.sender = sender;
         this.received = received;
     }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * @param p99Micros 99 of 100 steps took at most this long
  */
 record Measured(double perSecond, double p50Micros, double p99Micros) {
+    static final Measured NOTHING = new Measured(0, 0, 0);
 
     static Measured of(double perSecond, long[][] nanosByThread) {
         long[] nanos =

@@ -3,6 +3,9 @@ package io.reprise.broker.it.bench;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.Destination;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
@@ -10,13 +13,11 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * {@code GET /measure?queue=…&threads=…&messages=…&ahead=…&warmUpMillis=…&windowMillis=…} sends inside the server and answers
- * what was measured. With {@code ahead} above 0 the beans listening on that queue are measured instead of the senders; with no
- * thread, the beans alone.
- */
+/** Runs the part of a {@link Workloads workload} that is inside the server, and answers with a {@link Measured#line}. */
 @WebServlet("/measure")
 public class MeasuringServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
@@ -31,23 +32,71 @@ public class MeasuringServlet extends HttpServlet {
     @Override
     protected synchronized void doGet(HttpServletRequest request, HttpServletResponse response)
             throws IOException, ServletException {
-        Window window = Window.after(
-                Duration.ofMillis(number(request, "warmUpMillis")), Duration.ofMillis(number(request, "windowMillis")));
-        Load load = new Load(number(request, "threads"), window);
-        int messages = number(request, "messages");
-        int ahead = number(request, "ahead");
-        String queue = request.getParameter("queue");
         try {
-            Measured measured = load.threads() == 0
-                    ? listen(window)
-                    : ahead == 0
-                            ? load.run(threads, () -> new Sender(factory, queue, messages))
-                            : deliver(load, queue, ahead);
+            Measured measured = measure(request);
             response.setContentType("text/plain");
             response.getWriter().write(measured.line());
         } catch (Exception failure) {
             throw new ServletException(failure);
         }
+    }
+
+    private Measured measure(HttpServletRequest request) throws Exception {
+        Window window = Window.after(
+                Duration.ofMillis(number(request, "warmUpMillis")), Duration.ofMillis(number(request, "windowMillis")));
+        Load load = new Load(number(request, "threads"), window);
+        String destination = request.getParameter("destination");
+        int messages = number(request, "messages");
+        int bodyBytes = number(request, "bytes");
+        Callable<Sender> sender = () -> new Sender(factory, destination, messages, bodyBytes);
+        String action = request.getParameter("action");
+        return switch (action) {
+            case "send" -> load.run(threads, sender::call);
+            case "context" -> load.run(threads, () -> contextPerSend(destination, bodyBytes));
+            case "deliver" -> deliver(load, sender::call, number(request, "ahead"));
+            case "pace" -> pace(load, sender, number(request, "rate"));
+            case "fill" -> fill(sender.call(), number(request, "count"), window);
+            case "await" -> {
+                awaitDrained(Received.HERE, number(request, "count"));
+                yield Measured.NOTHING;
+            }
+            case "listen" -> listen(window);
+            default -> throw new IllegalArgumentException("Unknown action " + action);
+        };
+    }
+
+    private Load.Step contextPerSend(String queue, int bodyBytes) {
+        byte[] body = new byte[bodyBytes];
+        Destination destination;
+        try (JMSContext context = factory.createContext()) {
+            destination = context.createQueue(queue);
+        }
+        return () -> {
+            try (JMSContext context = factory.createContext()) {
+                context.createProducer().send(destination, body);
+            }
+            return 1;
+        };
+    }
+
+    private Measured pace(Load load, Callable<Sender> sender, int perSecond) throws Exception {
+        long intervalNanos = TimeUnit.SECONDS.toNanos(load.threads()) / perSecond;
+        deliver(load, () -> new PacedSender(sender.call(), intervalNanos), Integer.MAX_VALUE);
+        return Received.HERE.latencies();
+    }
+
+    private static Measured fill(Sender sender, int count, Window window) throws JMSException {
+        Received.HERE.begin(window, Integer.MAX_VALUE);
+        try (sender) {
+            int sent = 0;
+            while (sent < count) {
+                sent += sender.run();
+            }
+        }
+        if (Received.HERE.total() > 0) {
+            throw new IllegalStateException("The bean received messages while its queue was paused");
+        }
+        return Measured.NOTHING;
     }
 
     /** Nobody sends: counts what the beans get all the same. */
@@ -59,10 +108,10 @@ public class MeasuringServlet extends HttpServlet {
         return new Measured(Received.HERE.perSecond(), 0, 0);
     }
 
-    private Measured deliver(Load load, String queue, int ahead) throws Exception {
+    private Measured deliver(Load load, Load.StepFactory sender, int ahead) throws Exception {
         Received received = Received.HERE;
         received.begin(load.window(), ahead);
-        Measured senders = load.run(threads, () -> new LimitedSender(new Sender(factory, queue, 1), received));
+        Measured senders = load.run(threads, () -> new LimitedSender(sender.make(), received));
         awaitDrained(received, received.sent());
         return senders.withPerSecond(received.perSecond());
     }

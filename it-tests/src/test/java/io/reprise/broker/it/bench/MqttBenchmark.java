@@ -50,7 +50,7 @@ final class MqttBenchmark {
                         EmbeddedMariaDb.start(options.database(Files.createTempDirectory("reprise-bench")));
                 WildFlyServer server = WildFlyServer.create(ServerSettings.in(folder.resolve("mqtt-server"))
                         .withDatabase(database)
-                        .withJavaOptions("-Xms2g", "-Xmx2g")
+                        .withJavaOptions(BenchOptions.serverJavaOptions())
                         .withProperties(BenchOptions.engineKeys())
                         .withProperties(Listeners.onFreePort("mqtt"))
                         .withUser(USER));
@@ -68,36 +68,34 @@ final class MqttBenchmark {
             } else {
                 System.out.println("rabbitmq-server is not on the PATH; measuring MQTT on Reprise alone");
             }
-            Report report = compare(targets, options);
-            report.print(System.out);
-            report.write(folder.resolve("mqtt.json"));
+            System.out.println(compare(targets, options, folder).markdown());
         }
     }
 
-    /** Round 0 is the warm-up. The brokers take turns going first. */
-    private static Report compare(List<Target> targets, BenchOptions options) throws Exception {
+    /** The brokers take turns going first. */
+    private static Report compare(List<Target> targets, BenchOptions options, Path folder) throws Exception {
         Report report = new Report("RabbitMQ");
-        for (int round = 0; round <= options.rounds(); round++) {
+        for (int round = options.firstRound(); round <= options.rounds(); round++) {
             for (Row row :
                     ROWS.stream().filter(each -> options.wants(each.name())).toList()) {
                 for (Target target : targets) {
-                    double rate = measure(
-                            target, row, options.warmUp(), options.window().multipliedBy(round == 0 ? 2 : 1));
-                    System.out.printf("round %d  %-18s %-8s %9.0f/s%n", round, row.name(), target.name(), rate);
+                    Sample sample = measure(target, row, options.warmUp(), options.window());
+                    sample.print(round, row.name(), target.name());
                     if (round > 0) {
                         boolean ours = target.name().equals("Reprise");
                         for (String queueType : ours ? List.of("classic", "quorum") : List.of(target.name())) {
-                            report.add(row.name() + "-" + queueType, "messages/s", ours, rate);
+                            report.addRate(row.name() + "-" + queueType, "QoS 1, publish to consume", ours, sample);
                         }
                     }
                 }
             }
+            report.write(folder, "mqtt");
             Collections.reverse(targets);
         }
         return report;
     }
 
-    private static double measure(Target target, Row row, Duration warmUp, Duration window) throws Exception {
+    private static Sample measure(Target target, Row row, Duration warmUp, Duration window) throws Exception {
         Queue<Pair> pairs = new ConcurrentLinkedQueue<>();
         for (int i = 0; i < row.pairs(); i++) {
             Pair pair = new Pair(
@@ -108,9 +106,8 @@ final class MqttBenchmark {
             require(pair.subscriber().subscribe(pair.topic(), 1), "SUBACK 01");
             pairs.add(pair);
         }
-        return new Load(row.pairs(), Window.after(warmUp, window))
-                .run(Thread::new, pairs::remove)
-                .perSecond();
+        Window counted = Window.after(warmUp, window);
+        return Sample.during(counted, () -> new Load(row.pairs(), counted).run(Thread::new, pairs::remove));
     }
 
     private static MqttPeer connect(Target target, String clientId, String properties) throws IOException {

@@ -1,5 +1,8 @@
 package io.reprise.broker.it.bench;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -15,6 +18,7 @@ final class Received {
     private final LongAdder inWindow = new LongAdder();
     private final AtomicLong sent = new AtomicLong();
     private final AtomicLong received = new AtomicLong();
+    private final List<Long> latencyNanos = Collections.synchronizedList(new ArrayList<>());
     private volatile long firstNanos;
     private volatile Window window = new Window(0, 0);
     private volatile int mostAhead;
@@ -27,6 +31,7 @@ final class Received {
      */
     void begin(Window counted, int messagesAhead) {
         inWindow.reset();
+        latencyNanos.clear();
         sent.set(0);
         received.set(0);
         mostAhead = messagesAhead;
@@ -42,7 +47,7 @@ final class Received {
     }
 
     private synchronized void awaitHalf() throws InterruptedException {
-        while (sent.get() - received.get() > mostAhead / 2) {
+        while (sent.get() - received.get() > mostAhead / 2 && window.toNanos() - System.nanoTime() > 0) {
             sendersWait = true;
             wait(100);
         }
@@ -61,6 +66,21 @@ final class Received {
         if (sendersWait && sent.get() - now <= mostAhead / 2) {
             goOn();
         }
+    }
+
+    /** A bean got a message that was due to be sent at the given time. */
+    void addTimed(long dueNanos) {
+        long now = System.nanoTime();
+        if (now - window.fromNanos() >= 0) {
+            latencyNanos.add(now - dueNanos);
+        }
+        add();
+    }
+
+    Measured latencies() {
+        return Measured.of(
+                perSecond(),
+                new long[][] {latencyNanos.stream().mapToLong(Long::longValue).toArray()});
     }
 
     private synchronized void goOn() {

@@ -1,10 +1,10 @@
 package io.reprise.broker.it.bench;
 
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +12,9 @@ import java.util.Map;
 
 /** All figures of a run: a table for people, {@code summary.json} for programs. One thread. */
 final class Report {
+    static final String RATE = "messages/s";
+
+    private final Map<String, String> workloads = new HashMap<>();
     private final Map<String, Row> rows = new LinkedHashMap<>();
     private final String otherName;
 
@@ -21,7 +24,7 @@ final class Report {
     }
 
     /** A line of it. Without another broker it is a limit: the database's own, or the server's. */
-    private record Row(String name, String unit, Series reprise, Series other) {
+    record Row(String name, String unit, Series reprise, Series other) {
         /** How many times the other broker's figure Reprise's is; of a time, the smaller the better. */
         double ratio() {
             return reprise.isEmpty() || other.isEmpty() ? Double.NaN : reprise.median() / other.median();
@@ -33,29 +36,70 @@ final class Report {
     }
 
     void add(String name, String unit, boolean ofReprise, double value) {
+        series(name, unit, ofReprise).add(value);
+    }
+
+    void addRate(String name, String workload, boolean ofReprise, Sample sample) {
+        workloads.put(name, workload);
+        series(name, RATE, ofReprise).add(sample.perSecond(), sample);
+    }
+
+    void addLatency(String name, String workload, boolean ofReprise, Sample sample) {
+        workloads.put(name + "-p50", workload + ": median, µs");
+        workloads.put(name + "-p99", workload + ": 99th percentile, µs");
+        series(name + "-p50", "µs", ofReprise).add(sample.measured().p50Micros(), sample);
+        series(name + "-p99", "µs", ofReprise).add(sample.measured().p99Micros(), sample);
+    }
+
+    private Series series(String name, String unit, boolean ofReprise) {
         Row row = rows.computeIfAbsent(name, none -> new Row(name, unit, new Series(), new Series()));
-        (ofReprise ? row.reprise() : row.other()).add(value);
+        return ofReprise ? row.reprise() : row.other();
     }
 
     boolean isEmpty() {
         return rows.isEmpty();
     }
 
-    void print(PrintStream out) {
-        out.printf("%n%-20s %-10s %26s %26s %6s%n", "median (least–most)", "", "Reprise", otherName, "ratio");
+    String markdown() {
+        StringBuilder table = new StringBuilder(
+                "| Row | Workload | Reprise | %1$s | Ratio | Reprise CPU | %1$s CPU |%n|---|---|--:|--:|--:|--:|--:|%n"
+                        .formatted(otherName));
         for (Row row : rows.values()) {
-            out.printf(
-                    Locale.ROOT,
-                    "%-20s %-10s %26s %26s %6s%n",
-                    row.name(),
-                    row.unit(),
-                    text(row.reprise()),
-                    text(row.other()),
-                    Double.isNaN(row.ratio()) ? "" : String.format(Locale.ROOT, "%.2f", row.ratio()));
+            table.append("| `%s` | %s | %s | %s | %s | %s | %s |%n"
+                    .formatted(
+                            row.name(),
+                            workload(row),
+                            text(row.reprise()),
+                            text(row.other()),
+                            Double.isNaN(row.ratio()) ? "" : number(row.ratio()),
+                            cpu(row.reprise()),
+                            cpu(row.other())));
         }
+        return table.toString();
     }
 
-    void write(Path file) throws IOException {
+    /** Writes the results so far to {@code name.json}, {@code name.md} and {@code name.svg}. */
+    void write(Path folder, String name) throws IOException {
+        writeJson(folder.resolve(name + ".json"));
+        Files.writeString(folder.resolve(name + ".md"), markdown());
+        RateChart chart = new RateChart(otherName);
+        rows.values().stream()
+                .filter(row -> row.unit().equals(RATE) && Double.isFinite(row.ratio()))
+                .forEach(row -> chart.add(row, workload(row)));
+        Files.writeString(folder.resolve(name + ".svg"), chart.svg());
+    }
+
+    private String workload(Row row) {
+        return workloads.getOrDefault(row.name(), row.unit());
+    }
+
+    private static String cpu(Series series) {
+        return series.typical()
+                .map(sample -> String.format(Locale.ROOT, "%,.0f µs; %s", sample.cpuPerMessage(), sample.shares()))
+                .orElse("");
+    }
+
+    private void writeJson(Path file) throws IOException {
         List<String> lines = new ArrayList<>();
         for (Row row : rows.values()) {
             lines.add(String.format(
@@ -79,6 +123,6 @@ final class Report {
     }
 
     private static String number(double value) {
-        return Double.isNaN(value) ? "null" : String.format(Locale.ROOT, "%.2f", value);
+        return !Double.isFinite(value) ? "null" : String.format(Locale.ROOT, "%.2f", value);
     }
 }

@@ -6,15 +6,19 @@ import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
+import java.nio.ByteBuffer;
 
 /**
- * The sender of both brokers: one connection, session and producer, kept; persistent messages of 1 KiB. One by one, not
+ * The sender of both brokers: one connection, session and producer, kept; persistent messages. One by one, not
  * transacted, where a send returns when the message is durable; or many in a session's transaction. One thread.
  */
 final class Sender implements Load.Step {
-    private static final int BODY_BYTES = 1024;
+    static final int BODY_BYTES = 1024;
 
-    private final byte[] body = new byte[BODY_BYTES];
+    /** The only destination that is a topic. */
+    static final String TOPIC = "bench-fan-out";
+
+    private final byte[] body;
     private final int messages;
     private final Connection connection;
     private final Session session;
@@ -23,7 +27,8 @@ final class Sender implements Load.Step {
     /**
      * @param messages a step's, in one transaction; 1 for none
      */
-    Sender(ConnectionFactory factory, String queue, int messages) throws JMSException {
+    Sender(ConnectionFactory factory, String destination, int messages, int bodyBytes) throws JMSException {
+        this.body = new byte[bodyBytes];
         this.messages = messages;
         connection = factory.createConnection();
         session = messages == 1
@@ -32,8 +37,14 @@ final class Sender implements Load.Step {
         if (session.getTransacted() != messages > 1) {
             throw new IllegalStateException("the session is" + (messages > 1 ? " not" : "") + " transacted");
         }
-        producer = session.createProducer(session.createQueue(queue));
+        producer = session.createProducer(
+                destination.equals(TOPIC) ? session.createTopic(destination) : session.createQueue(destination));
         producer.setDeliveryMode(jakarta.jms.DeliveryMode.PERSISTENT);
+    }
+
+    /** Puts a time at the start of the following bodies. */
+    void stamp(long nanos) {
+        ByteBuffer.wrap(body).putLong(nanos);
     }
 
     @Override

@@ -1,11 +1,28 @@
 package io.reprise.broker.it.bench;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** One figure over the rounds. One thread. */
 final class Series {
     private final List<Double> values = new ArrayList<>();
+
+    private final List<Sample> samples = new ArrayList<>();
+
+    void add(double value, Sample sample) {
+        add(value);
+        samples.add(sample);
+    }
+
+    /** The sample with the median rate. */
+    Optional<Sample> typical() {
+        return samples.stream()
+                .sorted(Comparator.comparingDouble(Sample::perSecond))
+                .skip(samples.size() / 2)
+                .findFirst();
+    }
 
     void add(double value) {
         values.add(value);

@@ -1,0 +1,161 @@
+package io.reprise.broker.it.bench;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.awaitility.Awaitility;
+
+/** The ways to load one broker. One thread. */
+final class Workloads {
+    private static final String LOGGED_TOPIC = "bench/logged";
+    private static final int UNTRIMMED_LOG_MB = 20_000;
+    private static final int MAX_AHEAD_BYTES = 20_000_000;
+    private static final int MIN_BACKLOG = 3_000;
+    private static final int MAX_BACKLOG = Integer.getInteger("bench.backlog", 100_000);
+
+    private final BenchServer server;
+    private final BenchOptions options;
+    private final Peer peer;
+    private final Map<Traffic, Double> lastRates = new HashMap<>();
+    private final Set<String> usedQueues = new HashSet<>();
+
+    Workloads(BenchServer server, BenchOptions options, Peer peer) {
+        this.server = server;
+        this.options = options;
+        this.peer = peer;
+    }
+
+    Peer peer() {
+        return peer;
+    }
+
+    /** Measures a row and removes the messages that it leaves. */
+    Sample measure(BenchRow row) throws Exception {
+        try {
+            return row.measurement().run(this);
+        } finally {
+            usedQueues.forEach(queue -> server.purge(peer, queue));
+            usedQueues.clear();
+            if (peer == Peer.REPRISE) {
+                server.awaitReclaimed();
+            }
+        }
+    }
+
+    Sample send(Traffic traffic) throws Exception {
+        Sample sample = timed(peer, "send", traffic);
+        usedQueues.forEach(this::requireMessages);
+        return sample;
+    }
+
+    Sample sendWithContexts(Traffic traffic) throws Exception {
+        return timed(peer, "context", traffic);
+    }
+
+    Sample post(Traffic traffic) throws Exception {
+        usedQueues.add(traffic.destination());
+        return fromThisJvm(traffic.senders(), () -> server.httpSender(traffic.destination()));
+    }
+
+    Sample deliver(Traffic traffic) throws Exception {
+        Sample sample = timed(
+                peer, "deliver&ahead=" + Math.min(options.ahead(), MAX_AHEAD_BYTES / traffic.bodyBytes()), traffic);
+        lastRates.put(traffic, sample.perSecond());
+        if (traffic.destination().equals(BenchBean.FORWARD.queue())) {
+            usedQueues.add(RelayingBean.TARGET);
+            requireMessages(RelayingBean.TARGET);
+        }
+        return sample;
+    }
+
+    Sample deliverLimited(BenchBean bean) throws Exception {
+        server.client().changeQueue(bean.queue(), Map.of("maxRedelivery", 4, "redeliveryDelayEnabled", true));
+        try {
+            return deliver(Traffic.to(bean));
+        } finally {
+            server.client().changeQueue(bean.queue(), Map.of("maxRedelivery", 0, "redeliveryDelayEnabled", false));
+        }
+    }
+
+    /** Sends at half of this broker's latest rate with the standard bean. */
+    Sample latency() throws Exception {
+        Traffic standard = Traffic.to(BenchBean.STANDARD);
+        Double known = lastRates.get(standard);
+        double fullLoad = known != null ? known : deliver(standard).perSecond();
+        return timed(peer, "pace&rate=" + Math.max(1, Math.round(fullLoad / 2)), Traffic.to(BenchBean.LATENCY));
+    }
+
+    /** Fills a paused queue with about one window's worth of messages, and times the bean until the queue is empty. */
+    Sample drain(BenchBean bean) throws Exception {
+        Traffic traffic = Traffic.to(bean).inTransactions();
+        double wanted = Math.max(
+                MIN_BACKLOG,
+                lastRates.getOrDefault(traffic, 0.0) * options.window().toSeconds());
+        int count = (int) Math.ceil(Math.min(MAX_BACKLOG, wanted) / traffic.messagesPerCommit())
+                * traffic.messagesPerCommit();
+        server.setPaused(peer, bean.queue(), true);
+        ask(peer, "fill&count=" + count, traffic);
+        Sample sample = Sample.of(count, () -> {
+            server.setPaused(peer, bean.queue(), false);
+            ask(peer, "await&count=" + count, traffic);
+            return Awaitility.await("the last commits")
+                    .pollInterval(Duration.ofMillis(1))
+                    .until(() -> server.depth(peer, bean.queue()), depth -> depth == 0);
+        });
+        lastRates.put(traffic, sample.perSecond());
+        return sample;
+    }
+
+    Sample logged(BenchRow.Measurement measurement) throws Exception {
+        return server.withReplayLog(UNTRIMMED_LOG_MB, () -> measurement.run(this));
+    }
+
+    /** Replays messages that were never on the bean's queue. */
+    Sample replay(BenchBean bean) throws Exception {
+        String path = "replay?topic=" + LOGGED_TOPIC + "&count=" + options.replayed();
+        return logged(on -> {
+            server.call(peer, "POST", path);
+            server.client().subscribe(bean.queue(), LOGGED_TOPIC);
+            server.client().startReplay(bean.queue(), Map.of());
+            CpuTime before = CpuTime.now();
+            Sample sample = new Sample(
+                    Measured.parse(server.call(peer, "GET", path)),
+                    CpuTime.now().since(before));
+            server.client().unsubscribe(bean.queue(), LOGGED_TOPIC);
+            server.client().awaitDrained(bean.queue(), Duration.ofMinutes(1));
+            return sample;
+        });
+    }
+
+    Sample machinery(BenchBean bean) throws Exception {
+        return server.withMachinery(bean, () -> timed(Peer.MACHINERY, "listen", Traffic.to(bean)));
+    }
+
+    Sample database(int messagesPerRow) throws Exception {
+        return fromThisJvm(1, () -> server.databaseWriter(messagesPerRow));
+    }
+
+    private Sample fromThisJvm(int threads, Load.StepFactory steps) throws Exception {
+        Window window = Window.after(options.warmUp(), options.window());
+        return Sample.during(window, () -> new Load(threads, window).run(Thread::new, steps));
+    }
+
+    private Sample timed(Peer application, String action, Traffic traffic) throws Exception {
+        return Sample.during(Window.after(options.warmUp(), options.window()), () -> ask(application, action, traffic));
+    }
+
+    private Measured ask(Peer application, String action, Traffic traffic) throws Exception {
+        usedQueues.addAll(
+                traffic.destination().equals(Sender.TOPIC) ? BenchRow.FAN_OUT_QUEUES : List.of(traffic.destination()));
+        return server.ask(application, action, traffic, options.warmUp(), options.window());
+    }
+
+    private void requireMessages(String queue) {
+        if (server.depth(peer, queue) == 0) {
+            throw new IllegalStateException("No message reached " + queue);
+        }
+    }
+}
