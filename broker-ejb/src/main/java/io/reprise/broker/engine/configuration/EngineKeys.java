@@ -98,14 +98,14 @@ public final class EngineKeys {
             0,
             600_000,
             5_000,
-            "How long a starting broker waits for the previous owner to release a VPN.");
+            "How long a starting broker waits for the previous owner to release a VPN. Not used in a cluster or on Galera.");
     public static final Attribute<Long> OWNER_SILENCE = number(
             "reprise.engine.ownerSilence",
             "s",
             1,
             600,
             10,
-            "How long an owner may be unresponsive before another broker can take over.");
+            "How long an owner may be unresponsive before another broker can take over. Halved once it has left the cluster view.");
     public static final Attribute<Long> ANSWER_TIMEOUT = number(
             "reprise.engine.answerTimeout",
             "ms",

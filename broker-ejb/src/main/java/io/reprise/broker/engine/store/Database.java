@@ -42,20 +42,23 @@ public final class Database implements VpnCatalog {
     private Database(DataSource pool, DatabaseOptions options, Supplier<PoolSize> poolSize, Runnable closePool) {
         this.poolSize = poolSize;
         this.closePool = closePool;
-        dataSource = new PreparedDataSource(pool, new SessionSettings(options));
-        try (Connection connection = dataSource.getConnection()) {
+        boolean galera;
+        try (Connection connection =
+                new PreparedDataSource(pool, new SessionSettings(options, false)).getConnection()) {
+            galera = ServerCheck.isGalera(connection);
             warnings = ServerCheck.run(connection);
             schema = connection.getCatalog();
         } catch (SQLException failure) {
             throw DatabaseFailures.unusable(failure);
         }
         warnings.forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
-        SchemaMigration.run(dataSource);
+        dataSource = new PreparedDataSource(pool, new SessionSettings(options, galera));
+        SchemaMigration.run(dataSource, galera);
         factory = sessionFactory(dataSource);
         sessions = new Sessions(factory);
         rows = new VpnRows(sessions);
-        opening = new VpnOpening(dataSource, factory, options, schema, false);
-        owners = new JpaOwnerTable(dataSource, opening, options.ownerSilence(), false);
+        opening = new VpnOpening(dataSource, factory, options, schema, galera);
+        owners = new JpaOwnerTable(dataSource, opening, options.ownerSilence(), galera);
         try {
             rows.make(Broker.DEFAULT_VPN, VpnSettings.DEFAULTS);
         } catch (RuntimeException failure) {

@@ -25,7 +25,6 @@ final class OwnerWrites {
               EXISTS (SELECT 1 FROM vpn WHERE name = o.vpn AND origin_mark IS NULL)
             FROM vpn_owner o WHERE o.vpn = ?""";
 
-    private static final int CONFLICT_TRIES = 5;
     private static final long HEARTBEAT_WAIT_MILLIS = 500;
 
     private final Sessions sessions;
@@ -90,18 +89,12 @@ final class OwnerWrites {
         }
         galeraWrites.lock();
         try {
-            for (int tries = 1; ; tries++) {
-                // A member is only known to have the entries that were committed before the transaction began.
-                SlotMark expected = lastEntry;
-                try {
-                    inTransaction(() -> expected, work);
-                    return;
-                } catch (StoreUnavailableException failure) {
-                    if (tries == CONFLICT_TRIES || !SqlFailure.isConflict(failure)) {
-                        throw failure;
-                    }
-                }
-            }
+            // A member is only known to have the entries that were committed before the transaction began.
+            SlotMark expected = lastEntry;
+            Conflicts.retry(() -> {
+                inTransaction(() -> expected, work);
+                return true;
+            });
         } finally {
             galeraWrites.unlock();
         }

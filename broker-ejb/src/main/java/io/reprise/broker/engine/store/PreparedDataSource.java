@@ -27,11 +27,21 @@ final class PreparedDataSource implements DataSource {
     public Connection getConnection() throws SQLException {
         boolean interrupted = Thread.interrupted();
         try {
-            return borrow();
+            return checked(borrow());
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    private Connection checked(Connection connection) throws SQLException {
+        try {
+            settings.checkMember(connection);
+            return connection;
+        } catch (SQLException failure) {
+            Connections.discard(connection);
+            throw failure;
         }
     }
 

@@ -39,7 +39,17 @@ final class SchemaMigration {
     /**
      * @throws BrokerException if the user may not, or the schema is a newer version's
      */
-    static void run(DataSource dataSource) {
+    static void run(DataSource dataSource, boolean galera) {
+        // Flyway's lock covers only one Galera member, and a race with another broker fails in many ways.
+        Conflicts.retry(
+                failure -> galera && (SqlFailure.isDeadlock(failure) || SqlFailure.of(failure) != SqlFailure.UNCLEAR),
+                () -> {
+                    migrate(dataSource);
+                    return true;
+                });
+    }
+
+    private static void migrate(DataSource dataSource) {
         List<Connection> borrowed = new ArrayList<>();
         MigrationResolver scripts =
                 context -> MIGRATIONS.stream().map(MigrationScript::load).toList();

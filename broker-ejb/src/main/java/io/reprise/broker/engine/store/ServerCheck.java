@@ -43,7 +43,6 @@ final class ServerCheck {
         check.version();
         check.durability();
         check.sizes();
-        check.cluster();
         check.engine(connection);
         check.driver(connection.getMetaData());
         if (!check.problems.isEmpty()) {
@@ -52,12 +51,32 @@ final class ServerCheck {
         return List.copyOf(check.warnings);
     }
 
+    static boolean isGalera(Connection connection) throws SQLException {
+        ServerCheck check = new ServerCheck();
+        check.readVariables(connection);
+        return check.isOn("wsrep_on");
+    }
+
+    /** Fails if the connection leads to a Galera member whose settings would have prevented the start. */
+    static void requireSafeMember(Connection connection) throws SQLException {
+        ServerCheck check = new ServerCheck();
+        check.readVariables(connection);
+        check.version();
+        check.durability();
+        check.sizes();
+        check.cluster(true);
+        if (!check.problems.isEmpty()) {
+            throw new SQLException("Galera member '" + check.value("wsrep_node_name") + "' is refused: "
+                    + String.join("; ", check.problems));
+        }
+    }
+
     /** Returns the settings with which a crash could lose commits; empty if there are none. */
-    static String durabilityProblems(Connection connection) throws SQLException {
+    static String durabilityProblems(Connection connection, boolean galera) throws SQLException {
         ServerCheck check = new ServerCheck();
         check.readVariables(connection);
         check.durability();
-        check.cluster();
+        check.cluster(galera);
         return String.join("; ", check.problems);
     }
 
@@ -75,7 +94,8 @@ final class ServerCheck {
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery("""
                         SHOW GLOBAL VARIABLES WHERE Variable_name IN ('version', 'innodb_flush_log_at_trx_commit', 'log_bin',
-                        'sync_binlog', 'binlog_format', 'max_allowed_packet', 'innodb_log_file_size', 'wsrep_on')""")) {
+                        'sync_binlog', 'binlog_format', 'max_allowed_packet', 'innodb_log_file_size', 'wsrep_on',
+                          'wsrep_node_name')""")) {
             while (rows.next()) {
                 variables.put(rows.getString(1).toLowerCase(Locale.ROOT), rows.getString(2));
             }
@@ -114,9 +134,10 @@ final class ServerCheck {
         }
     }
 
-    private void cluster() {
-        if (isOn("wsrep_on")) {
-            problem("wsrep_on", value("wsrep_on"), "OFF; a Galera cluster is not supported yet");
+    /** The way to own VPNs is chosen at start-up, and a member with replication switched off would keep its commits to itself. */
+    private void cluster(boolean galera) {
+        if (isOn("wsrep_on") != galera) {
+            problem("wsrep_on", value("wsrep_on"), (galera ? "ON" : "OFF") + ", as when the broker started");
         }
     }
 
@@ -138,7 +159,15 @@ final class ServerCheck {
         }
         String url = driver.getURL();
         if (FAILOVER_URL.matcher(url).matches()) {
-            problem("JDBC URL", url, "one server, without the driver's failover");
+            problem(
+                    "JDBC URL",
+                    url,
+                    "one server, without the driver's failover"
+                            + (isOn("wsrep_on") ? ", or a plain list of members (jdbc:mariadb://a,b,c/reprise)" : ""));
+        }
+        if (isOn("wsrep_on") && !url.contains("galeraAllowedState=")) {
+            warnings.add(
+                    "galeraAllowedState=2,4 is missing from the JDBC URL: the driver will keep connecting to a Galera member that has lost its cluster");
         }
         if (url.contains("transactionReplay=true")) {
             problem("transactionReplay", "true", "false, because the broker retries statements itself");

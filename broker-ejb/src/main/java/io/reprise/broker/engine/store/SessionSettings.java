@@ -3,13 +3,19 @@ package io.reprise.broker.engine.store;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Collections;
+import java.util.Set;
+import java.util.WeakHashMap;
 
 /** What every connection is set to, whatever the pool or the server says [LOG.md L1]: safety must not hang on a URL. */
 final class SessionSettings {
     private final DatabaseOptions options;
     private final String statement;
+    private final boolean galera;
+    private final Set<Connection> checked = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-    SessionSettings(DatabaseOptions options) {
+    SessionSettings(DatabaseOptions options, boolean galera) {
+        this.galera = galera;
         this.options = options;
         // Waiting for a lock ends before the connection is given up, so that the reason is known. Strict mode
         // everywhere:
@@ -19,7 +25,17 @@ final class SessionSettings {
                 + ", idle_write_transaction_timeout = "
                 + options.idleTransaction().toSeconds()
                 // Local times are ambiguous in the hour that repeats when daylight saving time ends.
-                + ", time_zone = '+00:00'";
+                + ", time_zone = '+00:00'"
+                // Reads, updates and deletes wait until the member has applied all earlier commits [LOG.md L9].
+                + (galera ? ", wsrep_sync_wait = 3" : "");
+    }
+
+    /** Each new connection to Galera may lead to a member that has not been checked yet. */
+    void checkMember(Connection connection) throws SQLException {
+        if (galera && !checked.contains(Connections.physical(connection))) {
+            ServerCheck.requireSafeMember(connection);
+            checked.add(Connections.physical(connection));
+        }
     }
 
     void apply(Connection connection) throws SQLException {

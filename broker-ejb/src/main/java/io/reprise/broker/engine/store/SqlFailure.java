@@ -36,7 +36,7 @@ enum SqlFailure {
     }
 
     /** Whether the transaction was rolled back by a deadlock, which is also how Galera reports a write conflict. */
-    static boolean isConflict(Throwable failure) {
+    static boolean isDeadlock(Throwable failure) {
         SQLException cause = sqlCause(failure);
         return cause != null && cause.getErrorCode() == DEADLOCK;
     }

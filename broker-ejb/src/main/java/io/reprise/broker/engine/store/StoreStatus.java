@@ -92,7 +92,7 @@ public final class StoreStatus {
 
     void readSettings(Connection connection) throws SQLException {
         String before = unsafeSettings.get();
-        String problems = ServerCheck.durabilityProblems(connection);
+        String problems = ServerCheck.durabilityProblems(connection, galera);
         if (problems.isEmpty()) {
             // Another connection may have reached an unsafe server meanwhile.
             unsafeSettings.compareAndSet(before, "");

@@ -53,7 +53,7 @@ final class VpnRows {
 
     /** Makes a VPN that is not there; whether it was not. */
     boolean make(String vpn, VpnSettings settings) {
-        int made = sessions.inTransaction(session -> session.createNativeMutationQuery(
+        int made = Conflicts.retry(() -> sessions.inTransaction(session -> session.createNativeMutationQuery(
                         "INSERT IGNORE INTO vpn (name, origin, created, settings, version, origin_mark)"
                                 + " VALUES (:vpn, :origin, UNIX_TIMESTAMP(NOW(3)) * 1000, :settings, :version, "
                                 + Origins.MARK
@@ -62,7 +62,7 @@ final class VpnRows {
                 .setParameter("origin", Origins.random())
                 .setParameter("settings", SettingsJson.write(settings))
                 .setParameter("version", FirstVersion.next())
-                .executeUpdate());
+                .executeUpdate()));
         return made == 1;
     }
 }

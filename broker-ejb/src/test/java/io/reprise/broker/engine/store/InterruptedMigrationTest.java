@@ -52,10 +52,10 @@ class InterruptedMigrationTest {
         server.execute("GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, INDEX ON " + schema
                 + ".* TO limited@'%' IDENTIFIED BY 'limited'");
         DataSource limited = new MariaDbDataSource(server.url(schema) + "?user=limited&password=limited");
-        assertThatThrownBy(() -> SchemaMigration.run(limited)).hasMessageContaining("ALTER command denied");
+        assertThatThrownBy(() -> SchemaMigration.run(limited, false)).hasMessageContaining("ALTER command denied");
 
         server.execute("GRANT ALTER ON " + schema + ".* TO limited@'%'");
-        SchemaMigration.run(limited);
+        SchemaMigration.run(limited, false);
 
         assertComplete();
     }
@@ -65,18 +65,19 @@ class InterruptedMigrationTest {
         server.execute("CREATE TABLE " + schema + ".subscription (customer INT)");
         DataSource plain = proxy(DataSource.class, (self, method, args) -> server.connect(schema));
         for (int start = 0; start < 2; start++) {
-            assertThatThrownBy(() -> SchemaMigration.run(plain)).hasMessageContaining("'subscription' already exists");
+            assertThatThrownBy(() -> SchemaMigration.run(plain, false))
+                    .hasMessageContaining("'subscription' already exists");
         }
 
         server.execute("DROP TABLE " + schema + ".subscription");
-        SchemaMigration.run(plain);
+        SchemaMigration.run(plain, false);
 
         assertComplete();
     }
 
     private static boolean migrates(DataSource dataSource) {
         try {
-            SchemaMigration.run(dataSource);
+            SchemaMigration.run(dataSource, false);
             return true;
         } catch (BrokerException interrupted) {
             return false;
@@ -85,7 +86,7 @@ class InterruptedMigrationTest {
 
     private void assertComplete() throws SQLException {
         String reference = server.newDatabase();
-        SchemaMigration.run(proxy(DataSource.class, (self, method, args) -> server.connect(reference)));
+        SchemaMigration.run(proxy(DataSource.class, (self, method, args) -> server.connect(reference)), false);
         assertThat(definition(schema)).isEqualTo(definition(reference));
     }
 

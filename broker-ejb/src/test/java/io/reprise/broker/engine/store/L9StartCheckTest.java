@@ -82,8 +82,8 @@ class L9StartCheckTest {
     void saysThatAPoolHandsOutDeadConnections() throws SQLException {
         try (Connection dead = MariaDbServer.shared().connect("")) {
             dead.abort(Runnable::run);
-            PreparedDataSource pool =
-                    new PreparedDataSource(new OneConnection(dead), new SessionSettings(DatabaseOptions.defaults()));
+            PreparedDataSource pool = new PreparedDataSource(
+                    new OneConnection(dead), new SessionSettings(DatabaseOptions.defaults(), false));
 
             assertThatThrownBy(pool::getConnection)
                     .isInstanceOf(SQLException.class)
@@ -149,8 +149,8 @@ class L9StartCheckTest {
         try (Connection connection = good.connect(shared)) {
             connection.createStatement().execute("CREATE TABLE somebody_elses (id INT)");
 
-            SchemaMigration.run(dataSource);
-            SchemaMigration.run(dataSource);
+            SchemaMigration.run(dataSource, false);
+            SchemaMigration.run(dataSource, false);
 
             assertThat(tables(connection)).contains("somebody_elses", "log_entry", "checkpoint");
         }

@@ -1,0 +1,215 @@
+package io.reprise.broker.engine.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.engine.vpn.EngineBroker;
+import io.reprise.broker.engine.vpn.EngineThreads;
+import io.reprise.broker.engine.vpn.TestSettings;
+import io.reprise.broker.it.database.GaleraCluster;
+import io.reprise.broker.it.database.GaleraMember;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.ThreadPools;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@NullMarked
+@Tag("campaign")
+class GaleraStoreTest {
+    private static final String VPN = Broker.DEFAULT_VPN;
+    private static final DatabaseOptions OPTIONS =
+            DatabaseOptions.defaults().withAnswerTimeout(Duration.ofSeconds(3)).withOwnerSilence(Duration.ofSeconds(3));
+    private static final GaleraCluster GALERA = GaleraCluster.start(Path.of("target", "galera"));
+    private static final AtomicInteger SCHEMAS = new AtomicInteger();
+
+    private final String schema = "store" + SCHEMAS.incrementAndGet();
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+
+    @BeforeEach
+    void createSchema() {
+        GALERA.members().forEach(member -> member.execute("CREATE DATABASE IF NOT EXISTS " + schema));
+    }
+
+    @AfterEach
+    void stopThreads() {
+        threads.shutdownNow();
+    }
+
+    @AfterAll
+    static void stop() {
+        GALERA.close();
+    }
+
+    @RepeatedTest(4)
+    void migratesFromAllMembersAtOnceAndGrantsEachEpochOnce() {
+        List<Database> nodes = concurrently(GALERA.members(), this::connect);
+        try {
+            assertThat(nodes.stream().map(Database::identity).distinct()).hasSize(1);
+            for (int epoch = 1; epoch <= 20; epoch++) {
+                OwnerRow observed = nodes.get(epoch % 3).owners().read().get(0);
+
+                List<VpnStore> winners = concurrently(nodes, node -> contend(node, observed)).stream()
+                        .flatMap(Optional::stream)
+                        .toList();
+
+                winners.forEach(VpnStore::close);
+                assertThat(winners).extracting(VpnStore::epoch).containsExactly((long) epoch);
+            }
+            connect(member(0)).close();
+        } finally {
+            nodes.forEach(Database::close);
+        }
+    }
+
+    @Test
+    void fencesAnOwnerThatIsAppendingOnAnotherMember() {
+        try (Database a = connect(member(0));
+                Database b = connect(member(1));
+                VpnStore old = takeOver(a)) {
+            AtomicLong confirmed = new AtomicLong(TestDatabase.appendSome(old, 2, 10));
+            CompletableFuture<Void> appending = CompletableFuture.runAsync(
+                    () -> {
+                        while (confirmed.get() < 1_000
+                                && append(old, confirmed.get() + 1) == AppendResult.Kind.COMMITTED) {
+                            confirmed.incrementAndGet();
+                        }
+                    },
+                    threads);
+
+            try (VpnStore next = await().atMost(Duration.ofMinutes(1))
+                    .ignoreExceptions()
+                    .until(() -> takeOver(b), Objects::nonNull)) {
+                appending.join();
+                assertThat(next.openingCommitNo()).isEqualTo(confirmed.get() + 1);
+                assertThat(append(old, confirmed.get() + 1)).isEqualTo(AppendResult.Kind.FENCED);
+                assertThatThrownBy(() -> old.deleteEntries(List.of(2L))).isInstanceOf(FencedException.class);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kill", "freeze", "cut off", "full transfer"})
+    void keepsItsEpochWhenTheMemberInUseFails(String fault) {
+        try (Database database = connect(GALERA.jdbcUrl(schema));
+                VpnStore store = takeOver(database)) {
+            TestDatabase.appendSome(store, 2, 9);
+
+            switch (fault) {
+                case "freeze" -> member(0).freeze();
+                case "cut off" -> member(0).cutOff();
+                default -> member(0).kill();
+            }
+            TestDatabase.appendSome(store, 11, 10);
+            if (fault.equals("full transfer")) {
+                member(0).rejoinWithFullTransfer();
+            } else {
+                member(0).rejoin();
+            }
+
+            assertThat(store.verifyOwnership()).isTrue();
+            try (Database rejoined = connect(member(0));
+                    VpnStore next = takeOver(rejoined)) {
+                assertThat(next.readHeads(1, 20)).hasSize(20);
+                assertThat(rejoined.identity()).isEqualTo(database.identity());
+            }
+        }
+    }
+
+    @Test
+    void refusesAMemberThatDoesNotFlushCommits() {
+        try (Database database = connect(GALERA.jdbcUrl(schema))) {
+            member(1).execute("SET GLOBAL innodb_flush_log_at_trx_commit = 2");
+            member(0).kill();
+            try {
+                await().atMost(Duration.ofMinutes(1))
+                        .untilAsserted(() -> assertThatThrownBy(database::vpnNames)
+                                .hasMessageContainingAll("member2", "innodb_flush_log_at_trx_commit = 2"));
+            } finally {
+                member(1).execute("SET GLOBAL innodb_flush_log_at_trx_commit = 1");
+                member(0).rejoin();
+            }
+        }
+    }
+
+    @Test
+    void anUnclusteredBrokerReplacesASilentOwnerButNotALiveOne() {
+        try (Database killed = connect(member(0));
+                VpnStore silent = takeOver(killed);
+                ThreadPools pools = new ThreadPools(Executors.defaultThreadFactory())) {
+            EngineBroker broker = open(1, pools);
+            try {
+                assertThat(silent.verifyOwnership()).isFalse();
+                assertThatThrownBy(() -> open(2, pools).close(Duration.ZERO))
+                        .hasMessageContaining("is owned by 'node1'");
+            } finally {
+                broker.close(Duration.ZERO);
+            }
+        }
+    }
+
+    private EngineBroker open(int member, ThreadPools pools) {
+        return EngineBroker.open(
+                () -> connect(member(member)),
+                EngineThreads.start(pools),
+                TestSettings.defaults("node" + member).build(),
+                InstantSource.system());
+    }
+
+    private static AppendResult.Kind append(VpnStore store, long commitNo) {
+        return store.append(EntryMaker.entry(VPN, store.epoch(), commitNo)).kind();
+    }
+
+    private static Optional<VpnStore> contend(Database node, OwnerRow observed) {
+        try {
+            return Optional.of(node.owners().takeOver(observed, "node", "address"));
+        } catch (BrokerException lost) {
+            assertThat(lost.code()).as(lost.toString()).isEqualTo(ErrorCode.LIVE_OWNER_EXISTS);
+            return Optional.empty();
+        }
+    }
+
+    private static VpnStore takeOver(Database node) {
+        return node.owners().takeOver(node.owners().read().get(0), "node", "address");
+    }
+
+    private <A, B> List<B> concurrently(List<A> inputs, Function<A, B> work) {
+        List<CompletableFuture<B>> running = inputs.stream()
+                .map(input -> CompletableFuture.supplyAsync(() -> work.apply(input), threads))
+                .toList();
+        return running.stream().map(CompletableFuture::join).toList();
+    }
+
+    private static GaleraMember member(int index) {
+        return GALERA.members().get(index);
+    }
+
+    private Database connect(GaleraMember member) {
+        return connect(member.jdbcUrl(schema));
+    }
+
+    private static Database connect(String url) {
+        return Database.connect(url, GALERA.user(), GALERA.password(), OPTIONS);
+    }
+}
