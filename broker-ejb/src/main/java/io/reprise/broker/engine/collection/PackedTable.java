@@ -149,6 +149,10 @@ public final class PackedTable {
     private int blockOf(long[] key) {
         int low = 0;
         int high = blocks.size() - 1;
+        // Ids rise, so most keys are in the last block.
+        if (high == 0 || compare(blocks.get(high), 0, key) <= 0) {
+            return high;
+        }
         while (low < high) {
             int middle = (low + high + 1) >>> 1;
             if (compare(blocks.get(middle), 0, key) <= 0) {

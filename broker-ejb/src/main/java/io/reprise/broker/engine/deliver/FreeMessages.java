@@ -113,6 +113,10 @@ final class FreeMessages {
 
     /** Of an endpoint without partitions, the first of that priority whose id is greater; {@link #NONE} if there is none. Takes nothing. */
     long after(int priority, long msgId) {
+        // Ids are often consecutive, and positioning an iterator costs far more than this test.
+        if (contains(priority, msgId + 1)) {
+            return msgId + 1;
+        }
         LongIterator ids = partitions.get(0)[priority].getLongIteratorFrom(msgId + 1);
         return ids.hasNext() ? ids.next() : NONE;
     }

@@ -25,8 +25,8 @@ final class IdIndex {
     /** Message, then the hashes of its two ids. */
     private final PackedTable hashesOf = new PackedTable(1);
 
-    /** Priority, hash and message. */
-    private final PackedTable byHash = new PackedTable(3);
+    /** The {@link #key} and the message. */
+    private final PackedTable byHash = new PackedTable(2);
 
     /** Per priority: every free message up to this one is indexed or {@link #late}. */
     private final long[] freeIndexedTo = new long[Lanes.PRIORITIES];
@@ -64,7 +64,7 @@ final class IdIndex {
         hashesOf.put(row);
         for (int column = 1; column < row.length; column++) {
             if (row[column] != NO_ID) {
-                byHash.put(priority, row[column], msgId);
+                byHash.put(key(priority, row[column]), msgId);
             }
         }
         late.remove(priority, msgId);
@@ -76,8 +76,8 @@ final class IdIndex {
         late.remove(priority, msgId);
         long[] row = hashesOf.remove(msgId);
         if (row != null) {
-            byHash.remove(priority, row[1], msgId);
-            byHash.remove(priority, row[2], msgId);
+            byHash.remove(key(priority, row[1]), msgId);
+            byHash.remove(key(priority, row[2]), msgId);
         }
     }
 
@@ -99,6 +99,9 @@ final class IdIndex {
         if (unindexed != NONE && unindexed <= afterMsgId) {
             unindexed = free.after(priority, afterMsgId);
         }
+        if (unindexed == afterMsgId + 1) {
+            return unindexed;
+        }
         long[] row = late.higher(priority, afterMsgId);
         long returned = row != null && row[0] == priority ? row[1] : NONE;
         return earlier(nextHit(hashes, priority, afterMsgId), earlier(unindexed, returned));
@@ -108,9 +111,9 @@ final class IdIndex {
     long nextHit(long[] hashes, int priority, long afterMsgId) {
         long next = NONE;
         for (long hash : hashes) {
-            long[] row = byHash.higher(priority, hash, afterMsgId);
-            if (row != null && row[0] == priority && row[1] == hash) {
-                next = earlier(next, row[2]);
+            long[] row = byHash.higher(key(priority, hash), afterMsgId);
+            if (row != null && row[0] == key(priority, hash)) {
+                next = earlier(next, row[1]);
             }
         }
         return next;
@@ -141,5 +144,9 @@ final class IdIndex {
 
     private static long earlier(long one, long other) {
         return one == NONE || (other != NONE && other < one) ? other : one;
+    }
+
+    private static long key(int priority, long hash) {
+        return ((long) priority << 24) | hash;
     }
 }
