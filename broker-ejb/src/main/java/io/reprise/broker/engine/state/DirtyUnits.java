@@ -2,9 +2,11 @@ package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.state.UnitKey.BlockKey;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -18,11 +20,30 @@ final class DirtyUnits {
     /** Blocks of the entry index that have no row yet. They are few and written first: each holds the fold back to its own first entry. */
     private final TreeSet<Long> newBlocks = new TreeSet<>();
 
+    /** Dirty units that certainly have no row. */
+    private final Set<UnitKey> unwritten = new HashSet<>();
+
     void mark(UnitKey key, long commitNo) {
         if (key instanceof UnitKey.NoteKey note) {
             notes.mark(note, commitNo);
         } else {
             dirty.putIfAbsent(key, commitNo);
+        }
+    }
+
+    /** Marks a unit that did not exist before this commit. A predecessor's row may remain as long as its deletion is unconfirmed. */
+    void markCreated(UnitKey key, long commitNo) {
+        if (dirty.putIfAbsent(key, commitNo) == null && !writing.containsKey(key)) {
+            unwritten.add(key);
+        }
+    }
+
+    /** A unit that came and went between two checkpoints needs no statement. */
+    void markDeleted(UnitKey key, long commitNo) {
+        if (unwritten.remove(key)) {
+            dirty.remove(key);
+        } else {
+            mark(key, commitNo);
         }
     }
 
@@ -51,6 +72,7 @@ final class DirtyUnits {
         }
         notes.takeBefore(Long.MAX_VALUE, writing, max);
         writing.keySet().forEach(dirty::remove);
+        writing.keySet().forEach(unwritten::remove);
         return new ArrayList<>(writing.keySet());
     }
 

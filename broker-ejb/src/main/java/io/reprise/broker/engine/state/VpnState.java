@@ -127,7 +127,11 @@ public final class VpnState {
             BranchState known = branches.get(prepared.branch());
             if (known == null || commitNo > known.asOf()) {
                 addBranch(new BranchState(prepared.branch(), commitNo, prepared.work(), 0));
-                dirty.mark(new BranchKey(prepared.branch()), commitNo);
+                if (countsReferences) {
+                    dirty.markCreated(new BranchKey(prepared.branch()), commitNo);
+                } else {
+                    dirty.mark(new BranchKey(prepared.branch()), commitNo);
+                }
             }
         } else if (effect instanceof BranchDecided decided) {
             decide(decided.branch(), commitNo);
@@ -206,7 +210,7 @@ public final class VpnState {
             branches.release(decided);
             references.releaseEntry(decided.prepareCommitNo());
         }
-        dirty.mark(new BranchKey(branch), commitNo);
+        dirty.markDeleted(new BranchKey(branch), commitNo);
     }
 
     void addBranch(BranchState branch) {

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.log.Alias;
 import io.reprise.broker.engine.log.Death;
+import io.reprise.broker.engine.log.Effect.BranchDecided;
+import io.reprise.broker.engine.log.Effect.BranchPrepared;
 import io.reprise.broker.engine.log.Effect.EndpointCreated;
 import io.reprise.broker.engine.log.Effect.EndpointDeleted;
 import io.reprise.broker.engine.log.Effect.Horizon;
+import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.store.CheckpointBatch;
 import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.store.BacklogRow;
 import io.reprise.broker.model.store.DeliveryNote;
 import io.reprise.broker.model.store.EndpointTotal;
@@ -24,6 +28,23 @@ class CheckpointingTest {
     private static final long QUEUE = 1;
 
     private final Fold fold = new Fold();
+
+    @Test
+    void aBranchIsDeletedOnlyIfItsRowMayHaveBeenWritten() {
+        BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {1});
+        BranchPrepared prepare = new BranchPrepared(branch, new PreparedWork(List.of(), List.of(), List.of()));
+        fold.commit(prepare);
+        fold.commit(new BranchDecided(branch, true));
+        assertThat(fold.checkpointing().copy().deletes()).isEmpty();
+        fold.checkpointing().written();
+
+        fold.commit(prepare);
+        fold.checkpointing().copy();
+        fold.checkpointing().notWritten();
+        fold.commit(new BranchDecided(branch, true));
+
+        assertThat(fold.checkpointing().copy().deletes()).hasSize(1);
+    }
 
     @Test
     void theFirstEntryIsWhereARecoveryBeginsUntilABlockOfTheIndexIsWritten() {
