@@ -45,6 +45,11 @@ public final class HttpServer implements BeforeEachCallback, AfterEachCallback {
         engine.broker().createVpn(VpnName.of("other"), VpnSettings.DEFAULTS);
     }
 
+    public HttpServer(TestEngine engine) {
+        this.settings = WebSettings.DEFAULTS;
+        this.engine = engine;
+    }
+
     /** Adds the queue {@code q}. */
     public HttpServer withQueue() {
         queue = new TestQueue(engine, "q");
@@ -77,7 +82,10 @@ public final class HttpServer implements BeforeEachCallback, AfterEachCallback {
             if (hasConsumers || context.getExecutionException().isPresent()) {
                 deployment().close();
             } else {
-                SPARE.set(deployment());
+                WebDeployment surplus = SPARE.getAndSet(deployment());
+                if (surplus != null) {
+                    surplus.close();
+                }
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.reprise.broker.web;
 
 import io.reprise.broker.engine.vpn.InMemoryBroker;
+import io.reprise.broker.engine.vpn.InMemoryCluster;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -38,7 +39,8 @@ public final class TestEngine implements AutoCloseable {
 
     private final Spy spy = new Spy();
     private final AtomicReference<Instant> now;
-    private final InMemoryBroker engine;
+    private final Broker broker;
+    private final Runnable stop;
     private final Broker observed;
 
     public TestEngine() {
@@ -47,9 +49,25 @@ public final class TestEngine implements AutoCloseable {
 
     TestEngine(Instant start) {
         now = new AtomicReference<>(start);
-        engine = InMemoryBroker.start(this::now, settings -> settings);
-        observed = spy.decorate(Broker.class, engine.broker());
-        engine.broker().reportHealth(new HealthCheck("adapter", true, "works"));
+        
+            InMemoryBroker engine = InMemoryBroker.start(this::now, settings -> settings);
+            broker = engine.broker();
+            stop = engine::close;
+        
+        observed = observe(broker);
+    }
+
+    /** Uses a node of a cluster. Closing it stops the whole cluster. */
+    public TestEngine(InMemoryCluster cluster, int node) {
+        now = new AtomicReference<>(HttpServer.NOW);
+        broker = cluster.node(node).broker();
+        stop = cluster::close;
+        observed = observe(broker);
+    }
+
+    private Broker observe(Broker target) {
+        target.reportHealth(new HealthCheck("adapter", true, "works"));
+        return spy.decorate(Broker.class, target);
     }
 
     public Broker observed() {
@@ -61,7 +79,7 @@ public final class TestEngine implements AutoCloseable {
     }
 
     public Broker broker() {
-        return engine.broker();
+        return broker;
     }
 
     /** The default VPN. */
@@ -175,6 +193,6 @@ public final class TestEngine implements AutoCloseable {
 
     @Override
     public void close() {
-        engine.close();
+        stop.run();
     }
 }

@@ -12,12 +12,14 @@ import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.management.EventCode;
 import io.reprise.broker.model.management.Events;
+import io.reprise.broker.model.management.NodeView;
 import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.management.VpnStatistics;
 import io.reprise.broker.model.wire.WireRegistry;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -129,6 +131,23 @@ public final class EngineMetrics {
     /** Registers the metrics of the AMQP and MQTT listeners. */
     public void listenersFrom(WireRegistry wire) {
         new WireMetrics(registry, wire).register();
+    }
+
+    /** Registers the size of the cluster. */
+    public void clusterFrom(Supplier<List<NodeView>> nodes) {
+        GaugeWithCallback.builder()
+                .name("reprise_cluster_nodes")
+                .help(
+                        "Nodes that this node knows, including itself, by state: standalone, member, joining or unreachable.")
+                .labelNames("state")
+                .callback(callback -> {
+                    List<NodeView.State> states =
+                            nodes.get().stream().map(NodeView::state).toList();
+                    for (NodeView.State state : NodeView.State.values()) {
+                        callback.call(Collections.frequency(states, state), state.slug());
+                    }
+                })
+                .register(registry);
     }
 
     /** Registers what REST delivery points do; asked at each scrape. */

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,8 +30,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies a file of definitions once this server serves the VPNs that it names, those that are missing made; what another server
- * serves is applied there, and here when it comes here. All VPNs that are here are planned together, and with a problem anywhere nothing
+ * Applies a file of definitions once the VPNs that it names are ready ({@link BootReadiness}), and creates the missing ones.
+ * All VPNs that are ready are planned together, and with a problem anywhere nothing
  * is applied until the next start. A duty, run until it is done; one thread at a time.
  */
 final class BootDefinitions implements Runnable {
@@ -40,7 +41,7 @@ final class BootDefinitions implements Runnable {
     private final Path file;
     private final OnConflict onConflict;
     private final BrokerDefinitions definitions;
-    private final Function<String, @Nullable VpnLife> lives;
+    private final Function<String, BootReadiness.State> readiness;
     private final Consumer<HealthCheck> health;
     private final Set<String> applied = new HashSet<>();
     private @Nullable DefinitionsDocument document;
@@ -50,19 +51,18 @@ final class BootDefinitions implements Runnable {
     private String told = "";
 
     /**
-     * @param lives what there is of a VPN; null if there is none of that name
      * @param health told how it stands, at first that it is not applied
      */
     BootDefinitions(
             Path file,
             OnConflict onConflict,
             BrokerDefinitions definitions,
-            Function<String, @Nullable VpnLife> lives,
+            Function<String, BootReadiness.State> readiness,
             Consumer<HealthCheck> health) {
         this.file = file;
         this.onConflict = onConflict;
         this.definitions = definitions;
-        this.lives = lives;
+        this.readiness = readiness;
         this.health = health;
         tell(false, "not applied yet");
     }
@@ -86,8 +86,10 @@ final class BootDefinitions implements Runnable {
             document = read;
             apply(read);
         } catch (BrokerException refusal) {
-            if (refusal.code().retryable()) {
-                // The broker is starting or has no database, which is logged elsewhere.
+            if (refusal.code().retryable()
+                    || refusal.code() == ErrorCode.VERSION_CONFLICT
+                    || refusal.code() == ErrorCode.ALREADY_EXISTS) {
+                // The broker is starting, has no database, or another node is applying its file.
                 tell(false, String.valueOf(refusal.getMessage()));
                 return;
             }
@@ -114,24 +116,21 @@ final class BootDefinitions implements Runnable {
         List<VpnDefinition> rest = read.readable().vpns().stream()
                 .filter(vpn -> !applied.contains(vpn.name()))
                 .toList();
+        List<VpnDefinition> here = new ArrayList<>();
         for (VpnDefinition vpn : rest) {
-            VpnLife life = lives.apply(vpn.name());
-            if (life != null && !life.isReady() && !life.isServedElsewhere() && life.damaged() == null) {
+            BootReadiness.State state = readiness.apply(vpn.name());
+            if (state == BootReadiness.State.READY) {
+                here.add(vpn);
+            } else if (state == BootReadiness.State.STARTING) {
                 tell(false, "waiting for VPN '" + vpn.name() + "'");
                 return;
             }
         }
-        List<VpnDefinition> here = rest.stream().filter(this::isHere).toList();
         if (!here.isEmpty() || !read.problems().isEmpty()) {
             apply(here, read.problems());
         } else {
             succeeded(rest.isEmpty());
         }
-    }
-
-    private boolean isHere(VpnDefinition vpn) {
-        VpnLife life = lives.apply(vpn.name());
-        return life == null || life.isReady();
     }
 
     private void apply(List<VpnDefinition> here, List<DefinitionProblem> problems) {

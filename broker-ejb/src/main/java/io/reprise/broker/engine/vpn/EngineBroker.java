@@ -1,7 +1,9 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.engine.change.VpnDefinitions;
 import io.reprise.broker.engine.cluster.ClusterMember;
 import io.reprise.broker.engine.cluster.Peers;
+import io.reprise.broker.engine.cluster.management.RoutedManagement;
 import io.reprise.broker.engine.cluster.management.SingleNode;
 import io.reprise.broker.engine.cluster.route.ClusterRoutes;
 import io.reprise.broker.engine.cluster.route.RoutedBroker;
@@ -111,6 +113,8 @@ public final class EngineBroker implements Broker {
         shared.put(FeatureHost.class, features);
         shared.put(Events.class, events);
         shared.put(Alarms.class, alarms);
+        shared.put(VpnDefinitions.Source.class, (VpnDefinitions.Source)
+                name -> LocalDefinitions.of(name, vpns.find(name)));
         shared.put(OwnerDirectory.class, vpns.ownership().directory());
         metrics.pushesFrom(each -> vpns.names()
                 .forEach(vpn ->
@@ -124,6 +128,7 @@ public final class EngineBroker implements Broker {
                 .forEach(life -> Optional.ofNullable(life.tenureOrNull())
                         .ifPresent(epoch -> each.accept(life.vpn(), EndpointSeries.of(epoch)))));
         metrics.databaseHistory(history::length);
+        metrics.clusterFrom(() -> forClients().cluster().nodes());
         metrics.replayLogsFrom(each -> vpns.lives()
                 .forEach(life -> administration(life)
                         .replayLogFigures()
@@ -211,14 +216,22 @@ public final class EngineBroker implements Broker {
 
         @Override
         public void create(VpnName name, VpnSettings settings) {
-            createVpn(name, settings);
+            forClients.createVpn(name, settings);
+        }
+
+        @Override
+        public VpnDefinitions atOwner(String name) {
+            ClusterRoutes cluster = routes;
+            return cluster == null
+                    ? LocalDefinitions.of(name, find(name))
+                    : RoutedManagement.of(cluster, name).definitions();
         }
     }
 
     /** Applies a file of definitions as soon as the VPNs that it names are served (spec 5.3); how that stands is told by {@link #health}. */
     public void applyAtBoot(Path file, OnConflict onConflict) {
-        BootDefinitions boot =
-                new BootDefinitions(file, onConflict, definitions, new KnownVpns()::find, this::reportHealth);
+        BootDefinitions boot = new BootDefinitions(
+                file, onConflict, definitions, new BootReadiness(new KnownVpns(), routes)::of, this::reportHealth);
         definitionsFile = boot;
         long millis = parts.settings().dutyInterval().toMillis();
         bootDefinitions = parts.threads()

@@ -1,11 +1,9 @@
 package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.change.ConfigurationDraft;
-import io.reprise.broker.engine.change.VpnExport;
+import io.reprise.broker.engine.change.VpnDefinitions;
 import io.reprise.broker.engine.change.VpnImport;
 import io.reprise.broker.engine.change.VpnImportPlan;
-import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.repair.DamagedVpn;
 import io.reprise.broker.model.definition.BrokerDefinitions;
 import io.reprise.broker.model.definition.DefinitionNames;
 import io.reprise.broker.model.definition.DefinitionProblem;
@@ -23,7 +21,6 @@ import io.reprise.broker.model.vpn.VpnName;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +47,11 @@ final class EngineDefinitions implements BrokerDefinitions {
 
         /** Makes one, which is served when this returns. */
         void create(VpnName name, VpnSettings settings);
+
+        /** Returns the steps that run at a VPN's owner, which is this server unless it is part of a cluster. */
+        default VpnDefinitions atOwner(String name) {
+            return LocalDefinitions.of(name, find(name));
+        }
     }
 
     /** @param isNew whether the VPN is to be made */
@@ -59,27 +61,12 @@ final class EngineDefinitions implements BrokerDefinitions {
         }
     }
 
-    private VpnCore core(String vpn) {
-        VpnLife life = vpns.find(vpn);
-        if (life == null) {
-            throw VpnLife.missing(vpn);
-        }
-        return life.tenure().core();
-    }
-
     @Override
     public Definitions export(List<String> vpnNames) {
-        return new Definitions(vpnNames.stream().sorted().map(this::exportVpn).toList());
-    }
-
-    private VpnDefinition exportVpn(String name) {
-        VpnLife life = vpns.find(name);
-        DamagedVpn damaged = life == null ? null : life.damaged();
-        if (damaged != null) {
-            return VpnExport.of(name, damaged.configuration());
-        }
-        VpnCore core = core(name);
-        return core.atBoundary(state -> VpnExport.of(name, core.directory()));
+        return new Definitions(vpnNames.stream()
+                .sorted()
+                .map(name -> vpns.atOwner(name).export())
+                .toList());
     }
 
     @Override
@@ -113,11 +100,7 @@ final class EngineDefinitions implements BrokerDefinitions {
         boolean isNew = vpns.find(vpn.name()) == null;
         requireExpected(vpn, isNew, options, problems);
         if (!isNew) {
-            VpnCore core = core(vpn.name());
-            return new Planned(
-                    vpn,
-                    false,
-                    core.atBoundary(state -> VpnImport.plan(ConfigurationDraft.of(core, state), vpn, options)));
+            return new Planned(vpn, false, vpns.atOwner(vpn.name()).plan(vpn, options));
         }
         try {
             VpnName.of(vpn.name());
@@ -149,11 +132,11 @@ final class EngineDefinitions implements BrokerDefinitions {
                 .toList();
     }
 
-    private static boolean isVpn(PlannedChange change) {
+    static boolean isVpn(PlannedChange change) {
         return change.collection().equals(DefinitionNames.VPNS);
     }
 
-    private static PlannedChange with(PlannedChange change, PlannedAction action, long messages) {
+    static PlannedChange with(PlannedChange change, PlannedAction action, long messages) {
         return new PlannedChange(
                 change.vpn(),
                 change.collection(),
@@ -173,7 +156,7 @@ final class EngineDefinitions implements BrokerDefinitions {
                     done.add(each.vpn().name() + " (made)");
                 }
                 if (each.changesAnything()) {
-                    change(each, options);
+                    vpns.atOwner(each.vpn().name()).apply(each.vpn(), options, each.plan(), each.isNew());
                     done.add(each.vpn().name());
                 }
             } catch (BrokerException refusal) {
@@ -188,37 +171,5 @@ final class EngineDefinitions implements BrokerDefinitions {
                 refusal.getMessage() + " | already changed: VPNs " + String.join(", ", done)
                         + "; repeat the import to apply the rest",
                 refusal);
-    }
-
-    private void change(Planned planned, ImportOptions options) {
-        VpnCore core = core(planned.vpn().name());
-        core.configure(state -> {
-                    ConfigurationDraft draft = ConfigurationDraft.of(core, state);
-                    requireSame(planned, VpnImport.plan(draft, planned.vpn(), options));
-                    return draft.plan(core);
-                })
-                .await()
-                .orThrow();
-    }
-
-    /** What came between is not passed over, but for how many messages there are. */
-    private static void requireSame(Planned planned, VpnImportPlan now) {
-        if (!now.problems().isEmpty()) {
-            throw new BrokerException(
-                    now.problems().get(0).code(),
-                    now.problems().stream().map(DefinitionProblem::text).collect(Collectors.joining(" | ")));
-        }
-        if (!essence(planned, planned.plan()).equals(essence(planned, now))) {
-            throw new BrokerException(
-                    ErrorCode.VERSION_CONFLICT,
-                    "VPN '" + planned.vpn().name() + "' was changed while the import was planned");
-        }
-    }
-
-    private static List<PlannedChange> essence(Planned planned, VpnImportPlan plan) {
-        return plan.changes().stream()
-                .filter(change -> !planned.isNew() || !isVpn(change))
-                .map(change -> with(change, change.action(), 0))
-                .toList();
     }
 }

@@ -42,6 +42,7 @@ class MetricsDocumentTest {
                 "default",
                 new EndpointSeries(List.of(new EndpointSeries.Sample(EndpointKind.QUEUE, "q", 0, 0, 0, 0, 0)), 0)));
         metrics.databaseHistory(() -> 7);
+        metrics.clusterFrom(List::of);
         metrics.listenersFrom(new WireRegistry());
         metrics.pushesFrom(each -> each.accept("default", List.of(new PushFigures().now())));
         metrics.liveFrom(each -> each.accept("default", LiveStatistics.NONE));

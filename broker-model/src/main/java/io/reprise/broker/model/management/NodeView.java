@@ -14,8 +14,8 @@ public record NodeView(String name, State state, String address, String transact
         /** A server without a cluster configuration. */
         STANDALONE,
         MEMBER,
-        /** Connected, but misconfigured. */
-        REFUSED,
+        /** This node, while it starts or is refused by the cluster. */
+        JOINING,
         /** Not connected, but the database names it as the owner of a VPN. */
         UNREACHABLE;
 

@@ -35,14 +35,24 @@ abstract class PushStage {
     static final ObjectName CONSUMER = new ObjectName(ObjectKind.REST_CONSUMER, "shop", "hook");
     static final ObjectName BINDING = new ObjectName(ObjectKind.QUEUE_BINDING, "shop", "orders");
 
-    final TestEngine engine = new TestEngine();
-    final Broker broker = engine.broker();
-    final TestQueue queue = new TestQueue(engine, "orders");
+    final TestEngine engine;
+    final Broker broker;
+    final TestQueue queue;
     final TickedExecutor executor = new TickedExecutor();
     final List<Thread> threads = new CopyOnWriteArrayList<>();
     final Pushing pushing = new Pushing();
     final WebHook hook = new WebHook();
     final Map<String, String> secrets = new ConcurrentHashMap<>();
+
+    PushStage() {
+        this(new TestEngine());
+    }
+
+    PushStage(TestEngine engine) {
+        this.engine = engine;
+        this.broker = engine.broker();
+        this.queue = new TestQueue(engine, "orders");
+    }
 
     void start(String allowed) {
         start(allowed, InetAddress::getAllByName);

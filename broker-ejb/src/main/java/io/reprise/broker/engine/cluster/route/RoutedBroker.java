@@ -4,6 +4,7 @@ import io.reprise.broker.engine.cluster.Peers;
 import io.reprise.broker.engine.cluster.delivery.RoutedCoordination;
 import io.reprise.broker.engine.cluster.link.OwnerRoute;
 import io.reprise.broker.engine.cluster.link.Target;
+import io.reprise.broker.engine.cluster.management.ClusterView;
 import io.reprise.broker.engine.cluster.management.RoutedManagement;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.model.access.ClientIdentity;
@@ -44,6 +45,7 @@ public final class RoutedBroker implements Broker {
     private final FeatureHost features;
     private final Broker local;
     private final RoutedRouting routing;
+    private final Cluster cluster;
 
     /** Also makes the three singletons route their calls. */
     public RoutedBroker(ClusterRoutes routes, FeatureHost features) {
@@ -51,6 +53,7 @@ public final class RoutedBroker implements Broker {
         this.features = features;
         this.local = routes.local();
         this.routing = new RoutedRouting(routes);
+        this.cluster = new ClusterView(routes, routes.peers(), routes.engine().owners(), routes::absence);
         features.routeThrough(Routing.class, routing);
         features.routeThrough(Redelivery.class, new RoutedRedelivery(routes));
         features.routeThrough(Replay.class, RoutedManagement.replay(routes));
@@ -149,7 +152,7 @@ public final class RoutedBroker implements Broker {
 
     @Override
     public Cluster cluster() {
-        return local.cluster();
+        return cluster;
     }
 
     @Override

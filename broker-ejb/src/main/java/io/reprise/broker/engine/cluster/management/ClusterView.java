@@ -1,0 +1,135 @@
+package io.reprise.broker.engine.cluster.management;
+
+import io.reprise.broker.engine.cluster.Peers;
+import io.reprise.broker.engine.cluster.Routes;
+import io.reprise.broker.engine.cluster.codec.ValueCodec;
+import io.reprise.broker.engine.owner.Owner;
+import io.reprise.broker.engine.owner.OwnerDirectory;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.management.AlarmView;
+import io.reprise.broker.model.management.Alarms;
+import io.reprise.broker.model.management.Cluster;
+import io.reprise.broker.model.management.NodeView;
+import io.reprise.broker.model.management.PushStatistics;
+import io.reprise.broker.model.object.ObjectName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The cluster as one of its nodes sees it. */
+public final class ClusterView implements Cluster, Cluster.Calls {
+    private static final String ALARMS_TOPIC = "alarms";
+    private static final Duration ALARMS_TIMEOUT = Duration.ofSeconds(2);
+    private static final ValueCodec<String> VPN_NAME = ValueCodec.of(String.class);
+    private static final ValueCodec<List<AlarmView>> ALARMS =
+            ValueCodec.of(AlarmView.class).list();
+
+    private final Routes routes;
+    private final Peers peers;
+    private final OwnerDirectory owners;
+    private final Supplier<@Nullable BrokerException> absence;
+
+    /** @param absence returns why this node is not in the cluster, or null */
+    public ClusterView(Routes routes, Peers peers, OwnerDirectory owners, Supplier<@Nullable BrokerException> absence) {
+        this.routes = routes;
+        this.peers = peers;
+        this.owners = owners;
+        this.absence = absence;
+        Alarms alarms = routes.local().shared(Alarms.class, Alarms::new);
+        peers.serve(
+                ALARMS_TOPIC,
+                vpn -> CompletableFuture.completedFuture(ALARMS.encode(alarms.list(VPN_NAME.decode(vpn)))));
+    }
+
+    @Override
+    public String localNode() {
+        return peers.node();
+    }
+
+    @Override
+    public List<NodeView> nodes() {
+        BrokerException absent = absence.get();
+        NodeView.State state = absent == null ? NodeView.State.MEMBER : NodeView.State.JOINING;
+        String detail = absent == null ? "" : String.valueOf(absent.getMessage());
+        Map<String, NodeView> nodes = new TreeMap<>();
+        peers.members()
+                .forEach(peer -> nodes.put(
+                        peer.node(),
+                        new NodeView(peer.node(), state, peer.address(), peer.transactionNodeId(), detail)));
+        owners.owners().values().stream()
+                .filter(owner -> !owner.released())
+                .forEach(owner -> nodes.putIfAbsent(owner.node(), unreachable(owner)));
+        return List.copyOf(nodes.values());
+    }
+
+    private static NodeView unreachable(Owner owner) {
+        String detail;
+        if (owner.address().isEmpty()) {
+            detail = "It uses the same database, but is not configured as a cluster node";
+        } else if (owner.heartbeatSeen()) {
+            detail = "Its heartbeat reaches the database, but this node has no connection to it";
+        } else {
+            detail = "This node sees no heartbeat from it";
+        }
+        return new NodeView(owner.node(), NodeView.State.UNREACHABLE, owner.address(), "", detail);
+    }
+
+    @Override
+    public Optional<String> owner(String vpnName) {
+        // The directory learns of this node's own takeover only at its next read.
+        return routes.local()
+                .cluster()
+                .owner(vpnName)
+                .or(() ->
+                        owners.owner(vpnName).filter(owner -> !owner.released()).map(Owner::node));
+    }
+
+    @Override
+    public boolean ownsLocally(String vpnName) {
+        return routes.local().cluster().ownsLocally(vpnName);
+    }
+
+    @Override
+    public Map<String, List<AlarmView>> remoteAlarms(String vpnName) {
+        Map<String, List<AlarmView>> answers = new ConcurrentHashMap<>();
+        CompletableFuture<?>[] requests = peers.members().stream()
+                .map(Peers.Peer::node)
+                .filter(node -> !node.equals(localNode()))
+                .map(node -> request(node, ALARMS_TOPIC, VPN_NAME.encode(vpnName))
+                        .thenAccept(answer -> answers.put(node, ALARMS.decode(answer))))
+                .toArray(CompletableFuture<?>[]::new);
+        CompletableFuture.allOf(requests)
+                .orTimeout(ALARMS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionally(unanswered -> null)
+                .join();
+        return Map.copyOf(answers);
+    }
+
+    @Override
+    public PushStatistics pushStatistics(String vpnName, ObjectName name) {
+        return RoutedManagement.of(routes, vpnName).pushStatistics(name);
+    }
+
+    @Override
+    public Optional<Cluster.Calls> calls() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public void serve(String topic, Function<byte[], CompletableFuture<byte[]>> handler) {
+        peers.serve(topic, handler);
+    }
+
+    @Override
+    public CompletableFuture<byte[]> request(String node, String topic, byte[] request) {
+        return peers.request(node, topic, request);
+    }
+}

@@ -1,0 +1,76 @@
+package io.reprise.broker.engine.vpn;
+
+import io.reprise.broker.engine.change.ConfigurationDraft;
+import io.reprise.broker.engine.change.VpnDefinitions;
+import io.reprise.broker.engine.change.VpnExport;
+import io.reprise.broker.engine.change.VpnImport;
+import io.reprise.broker.engine.change.VpnImportPlan;
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.repair.DamagedVpn;
+import io.reprise.broker.model.definition.DefinitionProblem;
+import io.reprise.broker.model.definition.ImportOptions;
+import io.reprise.broker.model.definition.PlannedChange;
+import io.reprise.broker.model.definition.VpnDefinition;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Exports and imports the definitions of a VPN that this server owns. */
+record LocalDefinitions(VpnLife life) implements VpnDefinitions {
+    static VpnDefinitions of(String name, @Nullable VpnLife life) {
+        if (life == null) {
+            throw VpnLife.missing(name);
+        }
+        return new LocalDefinitions(life);
+    }
+
+    @Override
+    public VpnDefinition export() {
+        DamagedVpn damaged = life.damaged();
+        if (damaged != null) {
+            return VpnExport.of(life.vpn(), damaged.configuration());
+        }
+        VpnCore core = life.tenure().core();
+        return core.atBoundary(state -> VpnExport.of(life.vpn(), core.directory()));
+    }
+
+    @Override
+    public VpnImportPlan plan(VpnDefinition wanted, ImportOptions options) {
+        VpnCore core = life.tenure().core();
+        return core.atBoundary(state -> VpnImport.plan(ConfigurationDraft.of(core, state), wanted, options));
+    }
+
+    @Override
+    public void apply(VpnDefinition wanted, ImportOptions options, VpnImportPlan plan, boolean isNew) {
+        VpnCore core = life.tenure().core();
+        core.configure(state -> {
+                    ConfigurationDraft draft = ConfigurationDraft.of(core, state);
+                    requireSame(plan, VpnImport.plan(draft, wanted, options), isNew);
+                    return draft.plan(core);
+                })
+                .await()
+                .orThrow();
+    }
+
+    /** Only message counts may have changed since the plan was made. */
+    private void requireSame(VpnImportPlan planned, VpnImportPlan now, boolean isNew) {
+        if (!now.problems().isEmpty()) {
+            throw new BrokerException(
+                    now.problems().get(0).code(),
+                    now.problems().stream().map(DefinitionProblem::text).collect(Collectors.joining(" | ")));
+        }
+        if (!comparable(planned, isNew).equals(comparable(now, isNew))) {
+            throw new BrokerException(
+                    ErrorCode.VERSION_CONFLICT, "VPN '" + life.vpn() + "' was changed while the import was planned");
+        }
+    }
+
+    private static List<PlannedChange> comparable(VpnImportPlan plan, boolean isNew) {
+        return plan.changes().stream()
+                .filter(change -> !isNew || !EngineDefinitions.isVpn(change))
+                .map(change -> EngineDefinitions.with(change, change.action(), 0))
+                .toList();
+    }
+}
