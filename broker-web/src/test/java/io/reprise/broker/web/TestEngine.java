@@ -49,11 +49,11 @@ public final class TestEngine implements AutoCloseable {
 
     TestEngine(Instant start) {
         now = new AtomicReference<>(start);
-        
-            InMemoryBroker engine = InMemoryBroker.start(this::now, settings -> settings);
-            broker = engine.broker();
-            stop = engine::close;
-        
+
+        InMemoryBroker engine = InMemoryBroker.start(this::now, settings -> settings);
+        broker = engine.broker();
+        stop = engine::close;
+
         observed = observe(broker);
     }
 

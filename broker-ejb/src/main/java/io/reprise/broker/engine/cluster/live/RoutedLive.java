@@ -12,20 +12,28 @@ import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.LiveTap;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.MessageVpn;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The live side of a VPN, on whichever node owns it. Thread-safe.
  *
  * @param clientName the client whose statistics count the direct messages, if any
+ * @param earlierSends returns the caller's guaranteed sends to a topic that may not have reached the owner's committer
  */
 public record RoutedLive(
-        Routes routes, Caller caller, @Nullable String clientName) implements LiveSubjects {
+        Routes routes,
+        Caller caller,
+        @Nullable String clientName,
+        Function<TopicName, List<PendingOutcome>> earlierSends)
+        implements LiveSubjects {
     static LiveSubjects local(Broker local, Caller caller, @Nullable String clientName) {
         ClientIdentity client = caller.client();
         MessageVpn vpn = client == null ? local.vpn(caller.vpnName()) : local.vpn(caller.vpnName(), client);
@@ -59,6 +67,8 @@ public record RoutedLive(
     /** Waits for the owner's answer, which reports refusals, keeps the publisher's order and applies back pressure. */
     @Override
     public void publish(Message direct) {
+        // Guaranteed messages take another path to the owner, and must not be overtaken on their subject [LOG.md L28].
+        earlierSends.apply(direct.topic()).forEach(PendingOutcome::await);
         routes.call(
                 caller.vpnName(),
                 () -> {

@@ -161,6 +161,6 @@ record RoutedVpn(
 
     @Override
     public LiveSubjects live() {
-        return new RoutedLive(routes, caller, clientName);
+        return new RoutedLive(routes, caller, clientName, topic -> vpn.sends().outstanding(caller, topic));
     }
 }

@@ -10,6 +10,8 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Unknown;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.work.SerialWork;
 import java.time.Duration;
@@ -257,6 +259,16 @@ public final class SendQueue {
                                 + route.timeout().toMillis() + " ms"));
             }
         }
+    }
+
+    /** Returns those of the {@link #outstanding()} sends in which a caller publishes to a topic. */
+    public synchronized List<PendingOutcome> outstanding(Caller caller, TopicName topic) {
+        return Stream.concat(waiting.stream().map(Queued::send), unanswered.stream())
+                .filter(send -> send.request.caller().equals(caller)
+                        && send.request.unit().publishes().stream()
+                                .anyMatch(message -> message.topic().equals(topic)))
+                .map(PendingOutcome.class::cast)
+                .toList();
     }
 
     /** Returns the sends that wait for an owner or for another node's answer. */
