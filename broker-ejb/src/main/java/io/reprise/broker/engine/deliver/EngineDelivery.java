@@ -218,6 +218,16 @@ public final class EngineDelivery implements Delivery {
         batchRole = role;
     }
 
+    /** Presents it as the next message of a batch; false if it must not be presented. */
+    public boolean joinBatch(EngineDelivery previous) {
+        batchRole = BatchRole.MEMBER;
+        boolean joined = session.dispatch().handOver().present(this);
+        if (joined) {
+            previous.batchRole = BatchRole.MEMBER;
+        }
+        return joined;
+    }
+
     boolean mustRunAlone() {
         return deliveryCount > 1 || doubted();
     }

@@ -196,12 +196,8 @@ final class EngineSession implements DeliverySession {
         if (last == null || next == null) {
             return null;
         }
-        if (!next.mustRunAlone()) {
-            next.batchRole(BatchRole.MEMBER);
-            if (handOver.present(next)) {
-                last.batchRole(BatchRole.MEMBER);
-                return next;
-            }
+        if (!next.mustRunAlone() && next.joinBatch(last)) {
+            return next;
         }
         giveBack(next);
         return null;

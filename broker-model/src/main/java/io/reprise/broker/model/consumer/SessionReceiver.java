@@ -190,7 +190,7 @@ final class SessionReceiver implements Receiver {
     }
 
     private @Nullable Delivery take(boolean drain) {
-        waiting |= !handler.linger().isZero() && session.takeAhead(1);
+        waiting |= !handler.linger().isZero() && session.takeAhead();
         Delivery next = session.takeNow(new SearchLimit());
         waiting |= next == null;
         if (next != null || drain || !isOpen()) {

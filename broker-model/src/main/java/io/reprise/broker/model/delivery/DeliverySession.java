@@ -92,7 +92,7 @@ public interface DeliverySession extends AutoCloseable {
      *
      * @return whether the caller must call {@link #cancelWait} when it stops taking messages
      */
-    default boolean takeAhead(int messages) {
+    default boolean takeAhead() {
         return false;
     }
 

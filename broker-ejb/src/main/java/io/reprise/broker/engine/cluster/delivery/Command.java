@@ -18,6 +18,8 @@ enum Command {
     REVOKE,
     CLOSE_SESSION,
     PRESENT,
+    BEGIN_BATCH,
+    JOIN_BATCH,
     RECORD_FAILURE,
     RELEASE,
     FAIL,

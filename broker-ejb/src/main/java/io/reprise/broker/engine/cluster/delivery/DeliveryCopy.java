@@ -91,4 +91,9 @@ final class DeliveryCopy extends MessageCopy implements LinkedDelivery {
             consumer.acknowledged(token);
         }
     }
+
+    /** A suspect or a message that has failed before runs alone, after the owner has recorded the attempt [LOG.md L24]. */
+    boolean needsMark() {
+        return redelivered() || doubted;
+    }
 }

@@ -24,11 +24,11 @@ abstract class HostedConsumer {
     private final Map<Long, Delivery> unsettled = new HashMap<>();
     private final Deque<Sent> untaken = new ArrayDeque<>(2);
     private long untakenBytes;
-    private long generation;
+    private volatile long generation;
     private long sent;
     private long limit;
     private boolean drain;
-    private int ahead;
+    private boolean ahead;
 
     private record Sent(long sequence, long handle, int sizeBytes) {}
 
@@ -55,7 +55,7 @@ abstract class HostedConsumer {
         confirm(taken);
         limit = taken + frame.readVarInt();
         drain = Codecs.FLAG.read(frame);
-        ahead = frame.readVarInt();
+        ahead = Codecs.FLAG.read(frame);
         resume();
     }
 
@@ -70,7 +70,7 @@ abstract class HostedConsumer {
     final synchronized void stopSending() {
         generation++;
         limit = 0;
-        ahead = 0;
+        ahead = false;
         drain = false;
         pause();
     }
@@ -83,9 +83,9 @@ abstract class HostedConsumer {
 
     /** Returns a delivery that a unit acknowledges. The next message is read and sent while that unit is being committed. */
     final synchronized @Nullable Delivery acknowledging(long handle) {
-        if (ahead > 0 && !untaken.isEmpty() && untaken.getLast().handle() == handle) {
+        if (ahead && sent >= limit && !untaken.isEmpty() && untaken.getLast().handle() == handle) {
             confirm(sent);
-            limit = sent + ahead;
+            limit = sent + 1;
             drain = false;
             resume();
         }
@@ -112,12 +112,16 @@ abstract class HostedConsumer {
         return List.copyOf(unsettled.values());
     }
 
-    final synchronized long generation() {
+    final long generation() {
         return generation;
     }
 
+    final synchronized boolean hasCredit() {
+        return sent < limit;
+    }
+
     final synchronized boolean maySend() {
-        return sent < limit && untakenBytes < WINDOW_BYTES;
+        return hasCredit() && untakenBytes < WINDOW_BYTES;
     }
 
     final synchronized boolean isDraining() {

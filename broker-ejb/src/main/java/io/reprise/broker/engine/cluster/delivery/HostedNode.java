@@ -54,7 +54,8 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
         switch (command) {
             case CREDIT -> consumers.find(id).ifPresent(consumer -> consumer.credit(frame));
             case REVOKE -> consumers.find(id).ifPresent(consumer -> consumer.revoke(frame.readVarLong()));
-            case PRESENT, RELEASE, ENLIST, WITHHOLD, EXEMPT ->
+            case JOIN_BATCH -> session(id).ifPresent(session -> session.joinBatch(id, frame.readVarLong()));
+            case PRESENT, BEGIN_BATCH, RELEASE, ENLIST, WITHHOLD, EXEMPT ->
                 holder(id).ifPresent(consumer -> consumer.handle(command, id));
             case RECORD_FAILURE ->
                 holder(id)
@@ -99,8 +100,12 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
     private byte[] runBlocking(Command command, long id, WireReader frame) {
         WireWriter answer = new WireWriter(32);
         switch (command) {
-            case PRESENT ->
-                Codecs.FLAG.write(answer, byHandle.get(id) instanceof HostedSession session && session.present(id));
+            case PRESENT, BEGIN_BATCH ->
+                Codecs.FLAG.write(
+                        answer,
+                        session(id)
+                                .map(session -> session.present(id, command == Command.BEGIN_BATCH))
+                                .orElse(false));
             case BIND -> bind(id, CallerCodec.read(frame, link), Codecs.BIND.read(frame));
             case START_REPLAY ->
                 Codecs.RANGE.writeNullable(
@@ -165,6 +170,10 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
         return reject
                 ? consumer.flow.vpn().reject(delivery)
                 : consumer.flow.vpn().fail(delivery);
+    }
+
+    private Optional<HostedSession> session(long handle) {
+        return holder(handle).map(HostedSession.class::cast);
     }
 
     private Optional<HostedConsumer> holder(long handle) {

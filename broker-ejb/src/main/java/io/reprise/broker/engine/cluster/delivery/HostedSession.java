@@ -32,6 +32,9 @@ final class HostedSession extends HostedConsumer {
         do {
             synchronized (this) {
                 if (!maySend()) {
+                    if (hasCredit() && isDraining()) {
+                        drained(); // the window is full, and the consumer polls again
+                    }
                     return;
                 }
                 generation = generation();
@@ -43,7 +46,7 @@ final class HostedSession extends HostedConsumer {
     private boolean sendNext(long generation, boolean drain) {
         Delivery next;
         try {
-            next = session.takeNow();
+            next = session.takeNow(() -> generation != generation());
         } catch (RuntimeException e) {
             ifCurrent(generation, () -> {
                 lapse();
@@ -56,14 +59,16 @@ final class HostedSession extends HostedConsumer {
         } else if (flow.flow().end().isPresent()) {
             flow.reportIfEnded();
         } else if (drain) {
-            ifCurrent(generation, () -> {
-                lapse();
-                report(Notice.DRAINED, generation);
-            });
+            ifCurrent(generation, this::drained);
         } else {
             ifCurrent(generation, () -> session.whenAvailable(this::available));
         }
         return next != null;
+    }
+
+    private void drained() {
+        lapse();
+        report(Notice.DRAINED, generation());
     }
 
     /** The engine wakes one session per message, so an unused wake-up is passed on. */
@@ -82,15 +87,22 @@ final class HostedSession extends HostedConsumer {
     }
 
     /** Waits for the delivery's mark. */
-    boolean present(long handle) {
+    boolean present(long handle, boolean batch) {
         Delivery delivery = find(handle);
-        return delivery != null && session.present(delivery);
+        return delivery != null && (batch ? session.beginBatch(delivery) : session.present(delivery));
+    }
+
+    void joinBatch(long handle, long previousHandle) {
+        if (find(handle) instanceof EngineDelivery next && find(previousHandle) instanceof EngineDelivery previous) {
+            next.joinBatch(previous);
+        }
     }
 
     @Override
     void apply(Command command, Delivery delivery) {
         switch (command) {
             case PRESENT -> session.present(delivery);
+            case BEGIN_BATCH -> session.beginBatch(delivery);
             case RELEASE -> session.giveBack(delivery);
             default -> throw new MalformedWireException(command + " does not apply to a session");
         }

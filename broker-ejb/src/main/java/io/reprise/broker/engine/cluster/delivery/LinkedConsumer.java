@@ -2,6 +2,7 @@ package io.reprise.broker.engine.cluster.delivery;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -81,12 +82,11 @@ abstract class LinkedConsumer implements LinkedOwner.Target {
      * Replaces the credit.
      *
      * @param drain whether the credit lapses when no message is available
-     * @param ahead the credit that the acknowledgement of the latest delivery implies
+     * @param ahead whether the acknowledgement of the latest delivery implies one credit
      */
-    final synchronized void grant(int messages, boolean drain, int ahead) {
-        owner.send(Codecs.FLAG
-                .write(Command.CREDIT.to(id).writeVarLong(taken).writeVarInt(messages), drain)
-                .writeVarInt(ahead));
+    final synchronized void grant(int messages, boolean drain, boolean ahead) {
+        WireWriter command = Command.CREDIT.to(id).writeVarLong(taken).writeVarInt(messages);
+        owner.send(Codecs.FLAG.write(Codecs.FLAG.write(command, drain), ahead));
     }
 
     final synchronized void revoke() {

@@ -19,17 +19,19 @@ import java.util.concurrent.ConcurrentHashMap;
 final class LinkedFlow implements Flow, LinkedOwner.Target {
     final LinkedOwner owner;
     final long id;
+    final boolean selective;
     private final Set<LinkedConsumer> consumers = ConcurrentHashMap.newKeySet();
     private volatile Optional<FlowEnd> end = Optional.empty();
     private volatile boolean closed;
 
-    private LinkedFlow(LinkedOwner owner) {
+    private LinkedFlow(LinkedOwner owner, boolean selective) {
+        this.selective = selective;
         this.owner = owner;
         id = owner.nextId();
     }
 
     static Flow bind(LinkedOwner owner, Caller caller, BindRequest request) {
-        LinkedFlow flow = new LinkedFlow(owner);
+        LinkedFlow flow = new LinkedFlow(owner, !request.selector().isBlank());
         owner.open(Codecs.BIND.write(CallerCodec.write(Command.BIND.to(flow.id), caller), request));
         owner.register(flow.id, flow);
         return flow;

@@ -61,7 +61,7 @@ final class LinkedReceiver extends LinkedConsumer implements RemoteReceiver {
     private void sendCredit() {
         grantDue = false;
         if (credit > 0) {
-            grant(credit, draining, 0);
+            grant(credit, draining, false);
         }
     }
 

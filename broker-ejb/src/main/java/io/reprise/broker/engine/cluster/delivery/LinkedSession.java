@@ -6,16 +6,29 @@ import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.PendingOutcome;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A session of an in-process consumer. It has credit only while the consumer waits, so prefetched messages stay at the owner. */
 final class LinkedSession extends LinkedConsumer implements DeliverySession {
+    /** A timeout shorter than a round trip must not miss an available message. */
+    private static final long MIN_POLL_NANOS = Duration.ofMillis(250).toNanos();
+
+    private static final long TIMEOUT_CHECK_NANOS = Duration.ofMillis(50).toNanos();
+
     private @Nullable Runnable wakeUp;
     private @Nullable Runnable onClosed;
     private Request request = Request.NONE;
-    private int ahead;
+    private boolean ahead;
     private long latestToken;
+
+    /** How many messages the latest request asked for, and how many of them have been taken. */
+    private int requested;
+
+    private int answered;
+    private int batchSize;
+    private int previousBatchSize;
 
     /** What the owner is working on for this session. */
     private enum Request {
@@ -33,19 +46,33 @@ final class LinkedSession extends LinkedConsumer implements DeliverySession {
     }
 
     @Override
-    public synchronized boolean takeAhead(int messages) {
-        ahead = messages;
+    public synchronized boolean takeAhead() {
+        ahead = true;
         return true;
     }
 
     @Override
     public synchronized @Nullable Delivery takeNow() {
-        if (request == Request.IMPLIED && !hasArrival()) {
-            return null;
+        return request == Request.IMPLIED ? next() : poll(1);
+    }
+
+    /** After a time-out the poll stays open, and its answer wakes the consumer. */
+    @Override
+    public synchronized @Nullable Delivery takeNow(BooleanSupplier timedOut) {
+        while (flow.selective && !isOver() && !awaitArrival(Request.POLL, System.nanoTime() + TIMEOUT_CHECK_NANOS)) {
+            if (timedOut.getAsBoolean() || Thread.currentThread().isInterrupted()) {
+                return null;
+            }
         }
+        return takeNow();
+    }
+
+    /** Asks for up to so many messages, and returns the first. Interrupts are restored afterwards. */
+    private @Nullable Delivery poll(int messages) {
+        boolean continued = request == Request.POLL && answered > 0;
         boolean interrupted = false;
         while (!isOver() && !hasArrival()) {
-            ask(Request.POLL);
+            ask(Request.POLL, messages);
             try {
                 wait();
             } catch (InterruptedException e) {
@@ -55,27 +82,31 @@ final class LinkedSession extends LinkedConsumer implements DeliverySession {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
-        return next();
+        Delivery next = next();
+        // The end of an earlier poll says nothing about the present.
+        return next == null && continued && !isOver() ? poll(messages) : next;
     }
 
     @Override
     public synchronized @Nullable Delivery take(Duration timeout) {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
-        // A timeout shorter than the round trip must not miss an available message.
-        Delivery next = ahead > 0 ? next() : takeNow();
-        while (next == null && awaitArrival(deadlineNanos)) {
+        if (!ahead) {
+            awaitArrival(Request.POLL, System.nanoTime() + Math.max(MIN_POLL_NANOS, timeout.toNanos()));
+        }
+        Delivery next = next();
+        while (next == null && awaitArrival(Request.WAIT, deadlineNanos)) {
             next = next();
         }
-        if (next == null && ahead == 0 && wakeUp == null) {
+        if (next == null && !ahead && wakeUp == null) {
             withdraw();
         }
         return next;
     }
 
-    private boolean awaitArrival(long deadlineNanos) {
+    private boolean awaitArrival(Request wanted, long deadlineNanos) {
         try {
             while (!isOver() && !hasArrival() && deadlineNanos - System.nanoTime() > 0) {
-                ask(Request.WAIT);
+                ask(wanted, 1);
                 TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
             }
             return !isOver() && hasArrival();
@@ -85,10 +116,12 @@ final class LinkedSession extends LinkedConsumer implements DeliverySession {
         }
     }
 
-    private void ask(Request wanted) {
+    private void ask(Request wanted, int messages) {
         if (request != wanted && request != Request.POLL) {
             request = wanted;
-            grant(1, wanted == Request.POLL, ahead);
+            requested = messages;
+            answered = 0;
+            grant(messages, wanted == Request.POLL, ahead);
         }
     }
 
@@ -97,7 +130,9 @@ final class LinkedSession extends LinkedConsumer implements DeliverySession {
         if (arrival == null) {
             return null;
         }
-        request = Request.NONE;
+        if (request != Request.POLL || arrival.notice() != Notice.DELIVERY || ++answered == requested) {
+            request = Request.NONE;
+        }
         if (arrival.notice() == Notice.READ_FAILED) {
             revoke();
             throw arrival.failure();
@@ -139,17 +174,46 @@ final class LinkedSession extends LinkedConsumer implements DeliverySession {
         return null;
     }
 
-    /** Only a suspect or a message that has failed before waits for its mark [LOG.md L24]. */
     @Override
     public boolean present(Delivery taken) {
+        return present(taken, Command.PRESENT);
+    }
+
+    @Override
+    public boolean beginBatch(Delivery taken) {
+        synchronized (this) {
+            previousBatchSize = batchSize;
+            batchSize = 1;
+        }
+        return present(taken, Command.BEGIN_BATCH);
+    }
+
+    /** Fetches as many messages at once as the batch is likely to take. The next batch uses any that are left. */
+    @Override
+    public synchronized @Nullable Delivery extendBatch(Delivery previous) {
+        DeliveryCopy last = unsettled(previous.token());
+        int likely = previousBatchSize > batchSize ? previousBatchSize - batchSize : batchSize;
+        if (last == null || last.needsMark() || !(poll(ahead ? likely : 1) instanceof DeliveryCopy next)) {
+            return null;
+        }
+        if (next.needsMark()) {
+            giveBack(next);
+            return null;
+        }
+        batchSize++;
+        owner.send(Command.JOIN_BATCH.to(next.handle()).writeVarLong(last.handle()));
+        return next;
+    }
+
+    private boolean present(Delivery taken, Command how) {
         WireWriter command;
         synchronized (this) {
             DeliveryCopy own = unsettled(taken.token());
             if (own == null || isOver() || !owner.link().isOpen()) {
                 return false;
             }
-            command = Command.PRESENT.to(own.handle());
-            if (!own.redelivered() && !own.doubted()) {
+            command = how.to(own.handle());
+            if (!own.needsMark()) {
                 owner.send(command);
                 return true;
             }
@@ -161,7 +225,7 @@ final class LinkedSession extends LinkedConsumer implements DeliverySession {
     @Override
     public synchronized @Nullable Delivery find(long token) {
         Delivery delivery = unsettled(token);
-        if (delivery == null && ahead > 0) {
+        if (delivery == null && ahead) {
             withdraw();
             renewWait();
         }
@@ -171,7 +235,7 @@ final class LinkedSession extends LinkedConsumer implements DeliverySession {
     @Override
     synchronized void acknowledged(long token) {
         super.acknowledged(token);
-        if (ahead > 0 && token == latestToken && request == Request.NONE) {
+        if (ahead && token == latestToken && request == Request.NONE) {
             request = Request.IMPLIED;
         }
     }
@@ -209,7 +273,7 @@ final class LinkedSession extends LinkedConsumer implements DeliverySession {
 
     private void renewWait() {
         if (wakeUp != null && !isOver()) {
-            ask(Request.WAIT);
+            ask(Request.WAIT, 1);
         }
     }
 
@@ -220,10 +284,10 @@ final class LinkedSession extends LinkedConsumer implements DeliverySession {
     }
 
     private void withdraw() {
-        if (request != Request.NONE || ahead > 0) {
+        if (request != Request.NONE || ahead) {
             revoke();
             request = Request.NONE;
-            ahead = 0;
+            ahead = false;
             notifyAll();
         }
     }

@@ -1,0 +1,102 @@
+package io.reprise.broker.ra.fake;
+
+import io.reprise.broker.engine.vpn.InMemoryCluster;
+import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.access.Credentials;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.wire.Protocol;
+import io.reprise.broker.ra.adapter.WireProtocols;
+import io.reprise.broker.ra.wire.WireHost;
+import io.reprise.broker.ra.wire.WireServer;
+import io.reprise.broker.ra.wire.WireSettings;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/** A cluster with the non-exclusive queue {@code orders}, owned by node 0. Any password is valid. Declare it with {@code @RegisterExtension}. */
+public final class TwoNodes implements AfterEachCallback {
+    private final InMemoryCluster cluster = InMemoryCluster.start(2);
+    private final Map<Integer, WireServer> servers = new HashMap<>();
+    private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+
+    public TwoNodes() {
+        node(0).administration()
+                .createEndpoint(
+                        EndpointKind.QUEUE,
+                        "orders",
+                        EndpointSettings.clientCreated(EndpointKind.QUEUE)
+                                .shared()
+                                .with(Map.of("permission", "consume")),
+                        List.of());
+    }
+
+    public InMemoryCluster.Node node(int index) {
+        return cluster.node(index);
+    }
+
+    public void heal(int node) {
+        node(node).heal();
+        cluster.awaitReady();
+    }
+
+    /** Starts the node's listeners at first use. */
+    public int port(int node, Protocol protocol) {
+        return servers.computeIfAbsent(node, index -> listen(node(index).broker()))
+                .port(protocol);
+    }
+
+    private WireServer listen(Broker broker) {
+        broker.shared(Credentials.class, Credentials::new)
+                .checkedBy((user, password) -> Optional.of(ClientIdentity.inServer(user)));
+        WireSettings settings = WireSettings.read(Map.of(
+                "reprise.wire.mqtt.enabled",
+                "true",
+                "reprise.wire.mqtt.port",
+                "0",
+                "reprise.wire.amqp.enabled",
+                "true",
+                "reprise.wire.amqp.port",
+                "0"));
+        return closedLater(WireProtocols.start(broker, settings, WireHost.plain(Thread::new)));
+    }
+
+    public void put(int node, String text) {
+        node(node)
+                .vpn()
+                .commit(WorkUnit.publishing(
+                        Message.to(TopicName.queueTopic("orders")).text(text).build()))
+                .orThrow();
+    }
+
+    public void awaitEmptyQueue() {
+        InMemoryCluster.soon()
+                .until(() -> node(1).administration()
+                                .endpointStatistics(EndpointKind.QUEUE, "orders")
+                                .spooledMsgCount()
+                        == 0);
+    }
+
+    public <T extends AutoCloseable> T closedLater(T resource) {
+        resources.push(resource);
+        return resource;
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) throws Exception {
+        try (cluster) {
+            for (AutoCloseable resource : resources) {
+                resource.close();
+            }
+        }
+    }
+}

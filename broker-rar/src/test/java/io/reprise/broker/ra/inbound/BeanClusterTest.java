@@ -1,0 +1,148 @@
+package io.reprise.broker.ra.inbound;
+
+import static io.reprise.broker.engine.vpn.InMemoryCluster.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.ra.environment.AdapterEnvironment;
+import io.reprise.broker.ra.environment.EngineAccess;
+import io.reprise.broker.ra.environment.ShortTasks;
+import io.reprise.broker.ra.environment.Works;
+import io.reprise.broker.ra.fake.TestContainer;
+import io.reprise.broker.ra.fake.TestTransactions;
+import io.reprise.broker.ra.fake.TwoNodes;
+import io.reprise.broker.ra.jms.RepriseQueue;
+import jakarta.jms.JMSException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A transacted bean on the node that does not own the VPN. */
+class BeanClusterTest {
+    @RegisterExtension
+    final TwoNodes nodes = new TwoNodes();
+
+    private final List<Integer> received = new CopyOnWriteArrayList<>();
+
+    private volatile Consumer<Integer> listener = received::add;
+
+    private record PoolWorks(ScheduledExecutorService pool) implements Works {
+        @Override
+        public void execute(Runnable task) {
+            pool.execute(task);
+        }
+
+        @Override
+        public Delayed after(Duration delay, Runnable task) {
+            Future<?> due = pool.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
+            return () -> due.cancel(false);
+        }
+
+        @Override
+        public int waiting() {
+            return 0;
+        }
+    }
+
+    private void activate(int sessions, int batchSize) throws Exception {
+        PoolWorks works = new PoolWorks(Executors.newScheduledThreadPool(sessions + 1));
+        nodes.closedLater(works.pool()::shutdown);
+        EngineAccess engine = new EngineAccess(works, () -> nodes.node(1)::broker);
+        InboundDelivery inbound = new InboundDelivery(
+                new AdapterEnvironment(
+                        engine, works, TestTransactions.server(), new ShortTasks(works), InstantSource.system()),
+                RepriseQueue::new);
+        nodes.closedLater(inbound::stopAll);
+        RepriseActivationSpec spec = new RepriseActivationSpec();
+        spec.setDestinationLookup("orders");
+        spec.setMaxSession(String.valueOf(sessions));
+        spec.setMaxMessagesPerTransaction(String.valueOf(batchSize));
+        spec.setSetupInterval("3600000");
+        engine.open();
+        inbound.activate(
+                new TestContainer(TestTransactions.manager(), message -> {
+                    try {
+                        listener.accept(Integer.valueOf(message.getBody(String.class)));
+                    } catch (JMSException e) {
+                        throw new IllegalStateException(e);
+                    }
+                }),
+                spec);
+    }
+
+    private void put(int from, int to) {
+        IntStream.range(from, to).forEach(number -> nodes.put(1, String.valueOf(number)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 7})
+    void oneSessionGetsItsBacklogAndLaterMessagesInOrder(int batchSize) throws Exception {
+        put(0, 60);
+
+        activate(1, batchSize);
+        put(60, 120);
+
+        nodes.awaitEmptyQueue();
+        assertThat(received).hasSize(120).isSorted();
+    }
+
+    @Test
+    void bindsToTheNextOwnerWithoutWaitingForTheSetupInterval() throws Exception {
+        activate(4, 1);
+        put(0, 50);
+        nodes.awaitEmptyQueue();
+
+        nodes.node(0).kill();
+        put(50, 60);
+
+        nodes.awaitEmptyQueue();
+        assertThat(received).hasSize(60).doesNotHaveDuplicates();
+    }
+
+    @Tag("campaign")
+    @ParameterizedTest
+    @ValueSource(ints = {1, 20})
+    void manySessionsFinishDespiteFailuresAndBrokenLinks(int batchSize) throws Exception {
+        Set<Integer> seen = ConcurrentHashMap.newKeySet();
+        Set<Integer> processed = ConcurrentHashMap.newKeySet();
+        listener = number -> {
+            if (seen.add(number) && number % 97 == 0) {
+                throw new IllegalStateException("The first attempt fails");
+            }
+            processed.add(number);
+        };
+        activate(15, batchSize);
+
+        for (int round = 0; round < 8; round++) {
+            int first = round * 1000;
+            WorkUnit unit = new WorkUnit();
+            IntStream.range(first, first + 1000)
+                    .forEach(number -> unit.publish(Message.to(TopicName.queueTopic("orders"))
+                            .text(String.valueOf(number))
+                            .build()));
+            nodes.node(0).vpn().commit(unit).orThrow();
+            soon().until(() -> processed.size() > first + 100);
+            nodes.node(1).cut();
+            nodes.heal(1);
+        }
+
+        nodes.awaitEmptyQueue();
+        assertThat(processed).hasSize(8000);
+    }
+}
