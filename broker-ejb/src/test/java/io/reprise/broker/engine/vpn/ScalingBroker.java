@@ -21,24 +21,26 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** An engine on its own MariaDB, with the launcher's settings, and the workloads that scaling tests share. */
 final class ScalingBroker implements AutoCloseable {
     private final EmbeddedMariaDb database = EmbeddedMariaDb.startTemporary();
     private EngineSettings settings = EngineSettings.defaults("scaling");
-    private TestBroker engine = open();
+    private @Nullable TestBroker engine = open();
 
     private TestBroker open() {
         return TestBroker.on(database.jdbcUrl(), database.user(), database.password(), settings);
     }
 
     TestBroker engine() {
-        return engine;
+        return Objects.requireNonNull(engine);
     }
 
     VpnCore core() {
-        return engine.broker.life(Broker.DEFAULT_VPN).tenure().core();
+        return engine().broker.life(Broker.DEFAULT_VPN).tenure().core();
     }
 
     void configure(TestSettings changed) {
@@ -48,8 +50,10 @@ final class ScalingBroker implements AutoCloseable {
 
     /** Restarts the engine, which empties its caches. Returns the seconds that the start took. */
     double reopen() {
-        engine.broker.close(Duration.ofSeconds(10));
-        engine.close();
+        engine().broker.close(Duration.ofSeconds(10));
+        engine().close();
+        engine = null; // a restarted server would not have the old state on its heap
+        System.gc();
         return seconds(() -> {
             engine = open();
             core().atBoundary(state -> true);
@@ -66,13 +70,13 @@ final class ScalingBroker implements AutoCloseable {
             for (int i = first; i < first + perTransaction; i++) {
                 unit.publish(messages.apply(i));
             }
-            engine.vpn.commit(unit).orThrow();
+            engine().vpn.commit(unit).orThrow();
         }
     }
 
     /** Returns the microseconds per message. */
     double drain(String queue, int count, int perTransaction) {
-        try (Flow flow = engine.vpn.bind(new BindRequest(EndpointKind.QUEUE, queue, "scaling"))) {
+        try (Flow flow = engine().vpn.bind(new BindRequest(EndpointKind.QUEUE, queue, "scaling"))) {
             DeliverySession session = flow.openSession();
             return 1e6
                     / count
@@ -82,7 +86,7 @@ final class ScalingBroker implements AutoCloseable {
                             for (int i = 0; i < perTransaction; i++) {
                                 unit.acknowledge(TestVpn.next(session));
                             }
-                            engine.vpn.commit(unit).orThrow();
+                            engine().vpn.commit(unit).orThrow();
                         }
                     });
         }
@@ -129,7 +133,9 @@ final class ScalingBroker implements AutoCloseable {
 
     @Override
     public void close() {
-        engine.close();
+        if (engine != null) {
+            engine.close();
+        }
         database.kill();
         database.close();
     }

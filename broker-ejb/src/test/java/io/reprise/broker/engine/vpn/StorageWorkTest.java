@@ -2,13 +2,19 @@ package io.reprise.broker.engine.vpn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.TemporaryEndpoint;
+import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
+import java.lang.reflect.Field;
+import java.time.Duration;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -120,6 +126,19 @@ class StorageWorkTest {
                 .live()
                 .snapshot(TopicName.of("none")); // waits for the live loop, which pins the entries in its inbox
         broker.duties.runAll();
+    }
+
+    @Test
+    void anEndpointChangeDoesNotLockOtherQueues() throws Exception {
+        Field monitor = EndpointDispatch.class.getDeclaredField("monitor");
+        monitor.setAccessible(true);
+
+        synchronized (monitor.get(broker.core().dispatch().endpoint(broker.endpointId("dense")))) {
+            Future<TemporaryEndpoint> created =
+                    broker.inBackground(() -> broker.vpn.createTemporary(new TemporaryRequest.Queue()));
+
+            assertThat(created).succeedsWithin(Duration.ofMinutes(1));
+        }
     }
 
     @Test
