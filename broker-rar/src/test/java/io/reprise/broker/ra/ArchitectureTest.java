@@ -89,6 +89,8 @@ class ArchitectureTest {
     static final ArchRule threadsAreTheServers = noClasses()
             .that()
             .doNotHaveSimpleName("WireThreads")
+            .and()
+            .doNotHaveSimpleName("InlineExecutor")
             .should()
             .callConstructorWhere(made(Thread.class))
             .orShould()

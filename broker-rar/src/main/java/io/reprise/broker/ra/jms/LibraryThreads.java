@@ -26,6 +26,11 @@ final class LibraryThreads {
         return (ExecutorService) COMPLETIONS.getVolatile(session);
     }
 
+    /** Keeps the library from starting a thread only to close a session. Not for sessions that have completion listeners. */
+    static void closeInline(JmsSession session) {
+        COMPLETIONS.compareAndSet(session, (InlineExecutor) null, new InlineExecutor());
+    }
+
     private static VarHandle field(Class<?> owner, String name) {
         try {
             return MethodHandles.privateLookupIn(owner, MethodHandles.lookup())

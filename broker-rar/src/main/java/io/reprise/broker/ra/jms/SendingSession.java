@@ -19,6 +19,7 @@ abstract class SendingSession extends JmsSession {
     private final InVmProvider provider;
     private final AsyncSends asyncSends = new AsyncSends();
     private final AtomicReference<@Nullable Runnable> stopCompletionThread = new AtomicReference<>();
+    private volatile boolean hadCompletionListener;
 
     SendingSession(RepriseConnection connection, JmsSessionId id, int acknowledgeMode) throws JMSException {
         super(connection, id, acknowledgeMode);
@@ -41,6 +42,9 @@ abstract class SendingSession extends JmsSession {
             long delayMillis,
             @Nullable CompletionListener listener)
             throws JMSException {
+        if (listener != null) {
+            hadCompletionListener = true;
+        }
         JmsDestination target = resolve(destination, true);
         provideReplyQueue(message);
         if (target instanceof RepriseTemporaryTopic topic) {
@@ -102,6 +106,14 @@ abstract class SendingSession extends JmsSession {
     protected void onFailedMessageSend(JmsOutboundMessageDispatch envelope, Throwable cause) {
         super.onFailedMessageSend(envelope, cause);
         trackCompletionThread();
+    }
+
+    @Override
+    protected boolean shutdown(@Nullable Throwable cause) throws JMSException {
+        if (!hadCompletionListener) {
+            LibraryThreads.closeInline(this);
+        }
+        return super.shutdown(cause);
     }
 
     @Override

@@ -58,7 +58,7 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                         on -> on.drain(BenchBean.BATCH)),
                 rate(
                         "mdb-15-xa-batch",
-                        "Backlog, XA insert; opt-in batches of 100, Artemis unbatched",
+                        "Backlog, XA; opt-in batches of 100, Artemis unbatched",
                         on -> on.drain(BenchBean.XA_BATCH)),
                 rate("mdb-15-forward", "Bean receives and forwards", on -> on.deliver(Traffic.to(BenchBean.FORWARD))),
                 rate("mdb-15-100b", "Bodies of 100 B", on -> on.deliver(STANDARD.withBody(100))),
