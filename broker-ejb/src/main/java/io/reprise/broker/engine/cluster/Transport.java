@@ -17,8 +17,8 @@ public interface Transport extends AutoCloseable {
         void received(String sender, byte[] frame);
     }
 
-    /** Joins the cluster and reports the first view. Called once. */
-    void start(Listener listener);
+    /** Joins the cluster and reports the first view. If that fails, throws the reason and may be called again. */
+    void start(NodeIdentity identity, Listener listener);
 
     /** Returns this member's address, which differs at every start. Valid after {@link #start}. */
     String address();

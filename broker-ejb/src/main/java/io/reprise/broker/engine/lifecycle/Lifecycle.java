@@ -27,9 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 
@@ -71,21 +69,13 @@ public class Lifecycle implements BrokerLocator {
     private EngineBroker open(Configuration configuration) {
         EngineSettings settings = EngineSettings.from(configuration, System.getProperty("jboss.node.name", "server"));
         Supplier<Database> connector = EngineBroker.over(dataSource, DatabaseOptions.from(configuration));
-        // The broker joins the cluster only after it has connected.
-        AtomicReference<Database> connected = new AtomicReference<>();
-        Optional<ClusterMember> member = ServerCluster.member(
-                settings.node(), () -> Objects.requireNonNull(connected.get()).identity());
+        Optional<ClusterMember> member = ServerCluster.member(settings.node());
         pools = new ThreadPools(threadFactory);
         EngineThreads threads = EngineThreads.start(pools);
         if (member.isEmpty()) {
             return EngineBroker.openSoon(connector, threads, settings, InstantSource.system());
         }
-        Supplier<Database> recording = () -> {
-            Database database = connector.get();
-            connected.set(database);
-            return database;
-        };
-        return EngineBroker.openSoon(recording, threads, settings, InstantSource.system(), member.get());
+        return EngineBroker.openSoon(connector, threads, settings, InstantSource.system(), member.get());
     }
 
     /** The adapter has drained and closed the broker by now, unless it failed to start. */

@@ -2,9 +2,7 @@ package io.reprise.broker.engine.lifecycle;
 
 import io.reprise.broker.engine.cluster.ClusterMember;
 import io.reprise.broker.engine.cluster.jgroups.JGroupsTransport;
-import io.reprise.broker.engine.cluster.jgroups.NodeIdentity;
 import java.util.Optional;
-import java.util.function.Supplier;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
@@ -14,7 +12,7 @@ final class ServerCluster {
     private ServerCluster() {}
 
     /** Returns this server as a member that has not joined yet; empty on a single server. */
-    static Optional<ClusterMember> member(String node, Supplier<String> database) {
+    static Optional<ClusterMember> member(String node) {
         if (System.getProperty("reprise.cluster.channelFactory") == null) {
             return Optional.empty();
         }
@@ -26,9 +24,7 @@ final class ServerCluster {
                                 + "' has the default transaction node identifier '1', so it could roll back the transactions of other cluster nodes. Set a unique jboss.tx.node.id");
             }
             Object factory = InitialContext.doLookup("java:comp/env/channelFactory");
-            return Optional.of(new ClusterMember(
-                    JGroupsTransport.create(factory, () -> new NodeIdentity(node, transactionNodeId, database.get())),
-                    transactionNodeId));
+            return Optional.of(new ClusterMember(JGroupsTransport.create(factory), transactionNodeId));
         } catch (NamingException | ReflectiveOperationException e) {
             throw new IllegalStateException("Cannot read the server's cluster configuration: " + e, e);
         }

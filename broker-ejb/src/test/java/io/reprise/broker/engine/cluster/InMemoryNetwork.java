@@ -47,7 +47,7 @@ public final class InMemoryNetwork {
         }
 
         @Override
-        public void start(Listener events) {
+        public void start(NodeIdentity identity, Listener events) {
             change(() -> {
                 listener = events;
                 reportViews(false);

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.cluster.jgroups;
 
+import io.reprise.broker.engine.cluster.NodeIdentity;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,9 +18,10 @@ record AdmittedView(List<Address> members, Map<Address, String> refused) {
     }
 
     private void consider(Address candidate) {
-        NodeIdentity identity = NodeIdentity.of(candidate);
+        NodeIdentity identity = MemberAddress.identity(candidate);
         members.stream()
-                .flatMap(member -> identity.conflictWith(NodeIdentity.of(member)).stream())
+                .map(member -> MemberAddress.identity(member).conflictWith(identity))
+                .filter(conflict -> !conflict.isEmpty())
                 .findFirst()
                 .ifPresentOrElse(reason -> refused.put(candidate, reason), () -> members.add(candidate));
     }

@@ -1,12 +1,12 @@
 package io.reprise.broker.engine.cluster.jgroups;
 
+import io.reprise.broker.engine.cluster.NodeIdentity;
 import io.reprise.broker.engine.cluster.Transport;
 import io.reprise.broker.model.logging.SafeLogger;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jgroups.Address;
@@ -33,15 +33,15 @@ public final class JGroupsTransport implements Transport {
     private static final Duration GRACE = Duration.ofSeconds(10);
 
     private final JChannel channel;
-    private final Supplier<NodeIdentity> identity;
+
     private final Duration grace;
     private final ExtendedUUID self = ExtendedUUID.randomUUID();
     private volatile boolean serving;
     private long connectedNanos;
     private String closeReason = "This node has left the cluster";
 
-    JGroupsTransport(JChannel channel, Supplier<NodeIdentity> identity, Duration grace) {
-        this.identity = identity;
+    JGroupsTransport(JChannel channel, Duration grace) {
+
         this.grace = grace;
         this.channel = channel;
         TP transport = channel.getProtocolStack().getTransport();
@@ -65,15 +65,14 @@ public final class JGroupsTransport implements Transport {
      * Creates a transport that has not joined yet.
      *
      * @param factory WildFly's channel factory for a protocol stack; untyped, so that callers link without JGroups
-     * @param identity called by {@link #start}
      * @throws IllegalStateException if the stack is unusable or insecure
      */
-    public static Transport create(Object factory, Supplier<NodeIdentity> identity) {
+    public static Transport create(Object factory) {
         if (!(factory instanceof ChannelFactory stack)) {
             throw new IllegalStateException("reprise.cluster.channelFactory must name a JGroups stack, but names a "
                     + factory.getClass().getName());
         }
-        return new JGroupsTransport(channel(stack), identity, GRACE);
+        return new JGroupsTransport(channel(stack), GRACE);
     }
 
     private static JChannel channel(ChannelFactory stack) {
@@ -92,13 +91,14 @@ public final class JGroupsTransport implements Transport {
      * may conflict only with its own killed predecessor. It then leaves for good, so that it cannot take the place of a restarting member.
      */
     @Override
-    public synchronized void start(Listener listener) {
+    public synchronized void start(NodeIdentity identity, Listener listener) {
         if (channel.isClosed()) {
             throw new IllegalStateException(closeReason);
         }
         Relay relay = new Relay(listener);
         channel.setReceiver(relay);
         if (!channel.isConnected()) {
+            MemberAddress.label(self, identity);
             connect();
         }
         String refusal = AdmittedView.of(channel.getView().getMembers().stream())
@@ -116,7 +116,7 @@ public final class JGroupsTransport implements Transport {
     }
 
     private void connect() {
-        identity.get().addTo(self);
+
         try {
             channel.connect(CLUSTER);
         } catch (Exception e) {
@@ -179,7 +179,7 @@ public final class JGroupsTransport implements Transport {
             if (merged || !members.equals(reported)) {
                 reported = members;
                 List<String> names = admitted.members().stream()
-                        .map(member -> NodeIdentity.of(member).name())
+                        .map(member -> MemberAddress.identity(member).node())
                         .sorted()
                         .toList();
                 LOG.log(System.Logger.Level.INFO, "cluster members: " + names + (merged ? " after a merge" : ""));

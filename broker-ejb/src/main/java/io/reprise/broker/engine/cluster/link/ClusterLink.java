@@ -3,6 +3,7 @@ package io.reprise.broker.engine.cluster.link;
 import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.LinkHandler;
 import io.reprise.broker.engine.cluster.LinkService;
+import io.reprise.broker.engine.cluster.NodeIdentity;
 import io.reprise.broker.engine.cluster.OwnedEpoch;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.error.BrokerException;

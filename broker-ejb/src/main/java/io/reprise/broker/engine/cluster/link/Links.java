@@ -2,6 +2,7 @@ package io.reprise.broker.engine.cluster.link;
 
 import io.reprise.broker.engine.cluster.ClusterEngine;
 import io.reprise.broker.engine.cluster.LinkService;
+import io.reprise.broker.engine.cluster.NodeIdentity;
 import io.reprise.broker.engine.cluster.OwnedEpoch;
 import io.reprise.broker.engine.cluster.Transport;
 import io.reprise.broker.model.logging.SafeLogger;
@@ -67,7 +68,7 @@ public final class Links implements Transport.Listener {
     /** Joins the cluster. */
     public void start(NodeIdentity own) {
         identity = own;
-        transport.start(this);
+        transport.start(own, this);
     }
 
     /** Returns the addresses in the current view. */

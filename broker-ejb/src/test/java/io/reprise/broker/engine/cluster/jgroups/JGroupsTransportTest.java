@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.engine.cluster.NodeIdentity;
 import io.reprise.broker.engine.cluster.Transport;
 import io.reprise.broker.model.testing.Seeds;
 import java.net.InetAddress;
@@ -115,6 +116,7 @@ class JGroupsTransportTest {
         final BlockingQueue<Set<String>> views = new LinkedBlockingQueue<>();
         final BlockingQueue<Map.Entry<String, ByteBuffer>> frames = new LinkedBlockingQueue<>();
         final JGroupsTransport transport;
+        final NodeIdentity identity;
 
         Node(NodeIdentity identity, Duration grace) throws Exception {
             TCP tcp = new TCP().setBindAddress(InetAddress.getLoopbackAddress()).setBindPort(0);
@@ -123,12 +125,13 @@ class JGroupsTransportTest {
             GMS membership = new GMS().printLocalAddress(false).setJoinTimeout(nodes.isEmpty() ? 1 : 30_000);
             JChannel channel =
                     new JChannel(tcp, new LOCAL_PING(), new NAKACK4(), new UNICAST3(), membership, new FRAG4());
-            transport = new JGroupsTransport(channel.name(identity.name()), () -> identity, grace);
+            transport = new JGroupsTransport(channel.name(identity.node()), grace);
+            this.identity = identity;
             nodes.push(this);
         }
 
         Node start() {
-            transport.start(this);
+            transport.start(identity, this);
             return this;
         }
 
