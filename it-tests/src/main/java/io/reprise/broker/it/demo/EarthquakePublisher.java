@@ -7,6 +7,7 @@ import jakarta.inject.Inject;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.TextMessage;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.Objects;
+import java.util.UUID;
 
 /** Publishes the week, one persistent message an event; each send returns when its message is stored durably. */
 @Stateless
@@ -22,6 +24,7 @@ public class EarthquakePublisher {
 
     static final String RUN = "run";
     static final String NUMBER = "number";
+    private static final int SEND_ATTEMPTS = 3;
 
     @Inject
     private JMSContext context;
@@ -35,9 +38,10 @@ public class EarthquakePublisher {
     @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
     public int publish(String run) throws IOException, JMSException {
         try (BufferedReader events = week()) {
+            String publisher = UUID.randomUUID().toString();
             int number = 0;
             for (Iterator<String> lines = events.lines().iterator(); lines.hasNext(); ) {
-                send(run, ++number, lines.next());
+                send(publisher, run, ++number, lines.next());
             }
             return number;
         }
@@ -47,18 +51,30 @@ public class EarthquakePublisher {
     @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
     public void publishOne(String run, int number) throws IOException, JMSException {
         try (BufferedReader events = week()) {
-            send(run, number, events.readLine());
+            send(UUID.randomUUID().toString(), run, number, events.readLine());
         }
     }
 
-    private void send(String run, int number, String line) throws JMSException {
+    private void send(String publisher, String run, int number, String line) throws JMSException {
         Earthquake event = Earthquake.parse(line);
         TextMessage message = context.createTextMessage(event.json());
         message.setStringProperty(RUN, run);
         message.setIntProperty(NUMBER, number);
-        context.createProducer()
-                .setDeliveryMode(DeliveryMode.PERSISTENT)
-                .send(context.createTopic(event.topic()), message);
+        for (int attempt = 1; ; attempt++) {
+            // If the broker dies during a send, its outcome is unknown. These properties make a second send harmless.
+            message.setStringProperty("JMS_Reprise_PublisherId", publisher);
+            message.setLongProperty("JMS_Reprise_PublisherSequence", number);
+            try {
+                context.createProducer()
+                        .setDeliveryMode(DeliveryMode.PERSISTENT)
+                        .send(context.createTopic(event.topic()), message);
+                return;
+            } catch (JMSRuntimeException failure) {
+                if (attempt == SEND_ATTEMPTS) {
+                    throw failure;
+                }
+            }
+        }
     }
 
     private static BufferedReader week() {

@@ -29,10 +29,16 @@ public class Receipts {
      * topics of earthquakes is received and not noted.
      */
     public void noteOnCommit(String queue, Message message) {
-        if (!isOfARun(message)) {
-            return;
+        if (isOfARun(message)) {
+            addOnCommit(read(queue, message));
         }
-        Receipt receipt = read(queue, message);
+    }
+
+    void add(Receipt receipt) {
+        committed.add(receipt);
+    }
+
+    void addOnCommit(Receipt receipt) {
         transactions.registerInterposedSynchronization(new Synchronization() {
             @Override
             public void beforeCompletion() {}

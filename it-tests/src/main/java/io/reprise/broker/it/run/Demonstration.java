@@ -5,6 +5,7 @@ import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SubjectClient;
 import java.io.PrintStream;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shows what the broker does: two beans receive the week while it is published, a third one joins late and has all of it replayed, a
@@ -31,12 +32,16 @@ final class Demonstration {
     }
 
     /** Runs it once; whether every count matched. */
-    boolean matches() {
+    boolean matches(@Nullable Failover failover) {
         Counts counts = new Counts();
         log.switchOn();
         lateJoining.prepare();
         correction.prepare();
-        publishing.run(run, counts);
+        if (failover == null) {
+            publishing.run(run, counts);
+        } else {
+            failover.during(() -> publishing.run(run, counts), counts);
+        }
         lateJoining.run(run, counts);
         correction.run(counts);
         stocks.run(counts);

@@ -18,6 +18,7 @@ import java.util.Properties;
  * @param exit {@code run.exit}: end after the demonstration; default false
  * @param jvmArgs {@code run.jvm.args}: further options for the server's JVM, separated by spaces; default none
  * @param listenerPorts {@code run.amqp.port} and {@code run.mqtt.port}: the preferred ports; default 5672 and 1883
+ * @param nodes {@code run.nodes}: 2 for a cluster with a failover; default 1. A cluster keeps its data in the subfolder {@code cluster}
  */
 record RunOptions(
         Path data,
@@ -27,7 +28,8 @@ record RunOptions(
         int heapMb,
         boolean exit,
         String jvmArgs,
-        Map<Protocol, Integer> listenerPorts) {
+        Map<Protocol, Integer> listenerPorts,
+        int nodes) {
 
     /** The system properties that open each listener, on a free port if its preferred one is taken. */
     Map<String, String> listenerProperties() {
@@ -52,10 +54,12 @@ record RunOptions(
     static RunOptions of(Properties properties) {
         String home = properties.getProperty("user.home", ".");
         String data = properties.getProperty("run.data", "");
+        Path folder = data.isBlank()
+                ? Path.of(home, ".local", "share", "reprise")
+                : Path.of(data).toAbsolutePath();
+        int nodes = number(properties, "run.nodes", 1, 1, 2);
         return new RunOptions(
-                data.isBlank()
-                        ? Path.of(home, ".local", "share", "reprise")
-                        : Path.of(data).toAbsolutePath(),
+                nodes == 1 ? folder : folder.resolve("cluster"),
                 number(properties, "run.http.port", 8080, 0, 65_535),
                 number(properties, "run.management.port", 0, 0, 65_535),
                 number(properties, "run.db.port", 0, 0, 65_535),
@@ -66,7 +70,8 @@ record RunOptions(
                         Protocol.AMQP,
                         number(properties, "run.amqp.port", 5672, 0, 65_535),
                         Protocol.MQTT,
-                        number(properties, "run.mqtt.port", 1883, 0, 65_535)));
+                        number(properties, "run.mqtt.port", 1883, 0, 65_535)),
+                nodes);
     }
 
     private static int number(Properties properties, String name, int otherwise, int least, int most) {

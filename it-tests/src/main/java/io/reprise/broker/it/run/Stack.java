@@ -3,11 +3,15 @@ package io.reprise.broker.it.run;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.database.MariaDbSettings;
 import io.reprise.broker.it.demo.AllEarthquakes;
+import io.reprise.broker.it.demo.ClusterReceipts;
 import io.reprise.broker.it.demo.DemonstrationArchive;
+import io.reprise.broker.it.demo.ReceiptCollector;
 import io.reprise.broker.it.demo.StrongEarthquakes;
 import io.reprise.broker.it.server.ApplicationUser;
+import io.reprise.broker.it.server.ClusterNode;
 import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.server.ServerSettings;
+import io.reprise.broker.it.server.WildFlyCluster;
 import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
@@ -17,8 +21,10 @@ import java.io.PrintStream;
 import java.net.URI;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +41,7 @@ final class Stack {
     private final Map<Protocol, URI> listeners = new EnumMap<>(Protocol.class);
     private volatile @Nullable EmbeddedMariaDb database;
     private volatile @Nullable WildFlyServer server;
+    private volatile @Nullable WildFlyCluster cluster;
     private boolean closed;
 
     Stack(PrintStream out) {
@@ -44,10 +51,27 @@ final class Stack {
     /** Starts all of it and shows the demonstration; whether its counts matched. */
     boolean start(RunOptions options) {
         EmbeddedMariaDb startedDatabase = startDatabase(options);
-        WildFlyServer startedServer = startServer(options, startedDatabase);
-        RepriseClient client = deploy(startedServer);
+        if (options.nodes() == 1) {
+            WildFlyServer single = startServer(options, startedDatabase);
+            out.println("Broker: deploying " + BrokerEar.NAME + " …");
+            single.management().deploy(BrokerEar.file());
+            return demonstrate(single, DemonstrationArchive.create(), null);
+        }
+        WildFlyCluster nodes = startCluster(options, startedDatabase);
+        Failover failover = new Failover(nodes.node(0), nodes.node(1), out);
+        failover.prepare();
+        boolean matched = demonstrate(
+                nodes.node(1).server(),
+                DemonstrationArchive.create().addClasses(ClusterReceipts.class, ReceiptCollector.class),
+                failover);
+        rejoin(nodes.node(0));
+        return matched;
+    }
+
+    private boolean demonstrate(WildFlyServer startedServer, WebArchive application, @Nullable Failover failover) {
+        RepriseClient client = deploy(startedServer, application);
         SubjectClient subjects = new SubjectClient(startedServer.httpUri(), ADMIN.name(), ADMIN.password());
-        return new Demonstration(startedServer, client, subjects, out).matches();
+        return new Demonstration(startedServer, client, subjects, out).matches(failover);
     }
 
     /** The addresses, the user, an example. */
@@ -93,7 +117,11 @@ final class Stack {
         }
         closed = true;
         WildFlyServer runningServer = server;
-        if (runningServer != null) {
+        WildFlyCluster runningCluster = cluster;
+        if (runningCluster != null) {
+            out.println("Stopping the servers …");
+            runningCluster.close();
+        } else if (runningServer != null) {
             out.println("Stopping the server …");
             runningServer.close();
         }
@@ -126,18 +154,52 @@ final class Stack {
         requireOpen();
         out.println("Server: starting WildFly with Reprise in place of Artemis …");
         WildFlyServer created =
-                WildFlyServer.create(ServerSettings.in(options.data().resolve("server"))
-                        .withConfiguration(ServerConfiguration.replacingArtemis())
-                        .withData(options.data().resolve("server-data"), "run")
-                        .withPorts(options.httpPort(), options.managementPort())
-                        .withJavaOptions(options.serverOptions())
-                        .withProperties(options.listenerProperties())
-                        .withDatabase(startedDatabase)
-                        .withUser(ADMIN));
+                WildFlyServer.create(withChosenPorts(options, settings(options, startedDatabase, "server", "run")));
         server = created;
         created.start();
         out.println("Server: up on port " + created.httpUri().getPort());
         return created;
+    }
+
+    /** The second node survives the demonstration, so it gets the chosen ports. */
+    private synchronized WildFlyCluster startCluster(RunOptions options, EmbeddedMariaDb startedDatabase) {
+        requireOpen();
+        out.println("Cluster: starting two WildFly servers with Reprise in place of Artemis …");
+        WildFlyCluster created = WildFlyCluster.create(List.of(
+                settings(options, startedDatabase, "node1", "node1"),
+                withChosenPorts(options, settings(options, startedDatabase, "node2", "node2"))));
+        cluster = created;
+        server = created.node(1).server();
+        created.start();
+        created.nodes().forEach(this::announce);
+        return created;
+    }
+
+    private synchronized void rejoin(ClusterNode node) {
+        requireOpen();
+        out.println("Cluster: restarting " + node.name() + " …");
+        node.restart();
+        announce(node);
+    }
+
+    private void announce(ClusterNode node) {
+        out.println("Cluster: " + node.name() + " is ready at " + node.server().httpUri() + ", process "
+                + node.server().pid());
+    }
+
+    private static ServerSettings settings(
+            RunOptions options, EmbeddedMariaDb database, String folder, String transactionNodeId) {
+        return ServerSettings.in(options.data().resolve(folder))
+                .withConfiguration(ServerConfiguration.replacingArtemis())
+                .withData(options.data().resolve(folder + "-data"), transactionNodeId)
+                .withJavaOptions(options.serverOptions())
+                .withDatabase(database)
+                .withUser(ADMIN);
+    }
+
+    private static ServerSettings withChosenPorts(RunOptions options, ServerSettings settings) {
+        return settings.withPorts(options.httpPort(), options.managementPort())
+                .withProperties(options.listenerProperties());
     }
 
     private void requireOpen() {
@@ -146,9 +208,7 @@ final class Stack {
         }
     }
 
-    private RepriseClient deploy(WildFlyServer running) {
-        out.println("Broker: deploying " + BrokerEar.NAME + " …");
-        running.management().deploy(BrokerEar.file());
+    private RepriseClient deploy(WildFlyServer running, WebArchive application) {
         RepriseClient client = new RepriseClient(running.httpUri(), ADMIN.name(), ADMIN.password());
         client.awaitReady(READY_LIMIT);
         out.println("Broker: ready");
@@ -157,7 +217,7 @@ final class Stack {
             out.println("Broker: listening on " + listeners.get(protocol));
         }
         out.println("Demonstration: deploying " + DemonstrationArchive.NAME + " …");
-        running.management().deploy(DemonstrationArchive.create());
+        running.management().deploy(application);
         subscribe(client, AllEarthquakes.QUEUE, "quakes/>");
         subscribe(client, StrongEarthquakes.QUEUE, "quakes/*/earthquake/strong");
         return client;

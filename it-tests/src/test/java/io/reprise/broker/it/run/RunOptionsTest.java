@@ -25,7 +25,7 @@ class RunOptionsTest {
 
         assertThat(options)
                 .isEqualTo(new RunOptions(
-                        Path.of("/home/ada/.local/share/reprise"), 8080, 0, 0, 512, false, "", STANDARD_PORTS));
+                        Path.of("/home/ada/.local/share/reprise"), 8080, 0, 0, 512, false, "", STANDARD_PORTS, 1));
     }
 
     @Test
@@ -40,7 +40,7 @@ class RunOptionsTest {
 
         assertThat(RunOptions.of(given))
                 .isEqualTo(new RunOptions(
-                        Path.of("/srv/reprise"), 0, 9990, 3307, 1024, true, "-Da=1  -Db=2", STANDARD_PORTS));
+                        Path.of("/srv/reprise"), 0, 9990, 3307, 1024, true, "-Da=1  -Db=2", STANDARD_PORTS, 1));
         assertThat(RunOptions.of(given).serverOptions()).containsExactly("-Xmx1024m", "-Da=1", "-Db=2");
     }
 

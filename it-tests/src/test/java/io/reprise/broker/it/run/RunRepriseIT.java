@@ -98,7 +98,7 @@ class RunRepriseIT {
         softly.assertAll();
     }
 
-    private static void assertDemonstration(List<String> output) {
+    static void assertDemonstration(List<String> output) {
         assertThat(output)
                 .contains("Demonstration: every count matches", "Stopped; the data is kept.")
                 .filteredOn(line -> line.startsWith("earthquakes-all "))
@@ -191,7 +191,7 @@ class RunRepriseIT {
     }
 
     /** One run in its process; free ports unless an option says otherwise. */
-    private static JavaProcess start(Path data, String... options) throws IOException {
+    static JavaProcess start(Path data, String... options) throws IOException {
         List<String> all = new ArrayList<>(List.of(
                 "-Xmx256m",
                 "-Dreprise.wildfly.home=" + System.getProperty("reprise.wildfly.home"),

@@ -1,0 +1,68 @@
+package io.reprise.broker.it.run;
+
+import io.reprise.broker.it.demo.AllEarthquakes;
+import io.reprise.broker.it.demo.ClusterReceipts;
+import io.reprise.broker.it.demo.DemonstrationArchive;
+import io.reprise.broker.it.demo.DemonstrationResult;
+import io.reprise.broker.it.demo.StrongEarthquakes;
+import io.reprise.broker.it.server.ClusterNode;
+import io.reprise.broker.it.suite.RepriseClient;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
+
+/** Kills the owner halfway through the earthquakes, and measures how long the other node takes to deliver again. */
+final class Failover {
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+
+    private final ClusterNode owner;
+    private final ClusterNode survivor;
+    private final PrintStream out;
+
+    Failover(ClusterNode owner, ClusterNode survivor, PrintStream out) {
+        this.owner = owner;
+        this.survivor = survivor;
+        this.out = out;
+    }
+
+    /** Deploys the owner's beans. The queues are exclusive, so the beans deployed later stand by and the order is kept. */
+    void prepare() {
+        RepriseClient client = owner.client();
+        for (String queue : List.of(AllEarthquakes.QUEUE, StrongEarthquakes.QUEUE, ClusterReceipts.QUEUE)) {
+            if (!client.hasQueue(queue)) {
+                client.createQueue(queue, Map.of("accessType", "exclusive"));
+            }
+        }
+        owner.server().management().deploy(DemonstrationArchive.create().addClass(ClusterReceipts.class));
+        client.awaitConsumers(AllEarthquakes.QUEUE, 1, LIMIT);
+    }
+
+    void during(Runnable publishing, Counts counts) {
+        CompletableFuture<String> result = CompletableFuture.supplyAsync(this::killHalfway);
+        publishing.run();
+        counts.remark(result.join());
+    }
+
+    private String killHalfway() {
+        RepriseClient next = survivor.client();
+        awaitCount(owner.client(), DemonstrationResult.EVENTS / 2, "rxMsgCount");
+        out.println("Cluster: killing " + owner.name() + ", the owner of the VPN");
+        long killedNanos = System.nanoTime();
+        owner.server().kill();
+        awaitCount(next, 1, "txMsgCount");
+        return String.format(Locale.ROOT, "Failover took %.1f s", (System.nanoTime() - killedNanos) / 1e9);
+    }
+
+    /** Each owner counts from zero. */
+    private static void awaitCount(RepriseClient node, int messages, String counter) {
+        Awaitility.await(counter + " to reach " + messages)
+                .atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(50))
+                .ignoreExceptionsInstanceOf(IllegalStateException.class)
+                .until(() -> node.statistic(AllEarthquakes.QUEUE, counter) >= messages);
+    }
+}
