@@ -67,6 +67,7 @@ public final class BrokerBenchmark {
                 new BrokerBenchmark(options, server, report).run();
             }
         }
+        ClusterBenchmark.run(options, FOLDER, report);
     }
 
     private void run() throws Exception {
