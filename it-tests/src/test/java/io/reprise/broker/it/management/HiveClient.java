@@ -12,14 +12,18 @@ import io.reprise.broker.it.wire.Listeners;
 import java.net.URI;
 import java.util.concurrent.TimeUnit;
 
-/** The stock HiveMQ client for MQTT 5, connected to the shared server with a persistent session. */
-record HiveClient(Mqtt5BlockingClient mqtt, Mqtt5BlockingClient.Mqtt5Publishes received) implements AutoCloseable {
+/** The stock HiveMQ client for MQTT 5, with a persistent session. It connects to the shared server by default. */
+public record HiveClient(Mqtt5BlockingClient mqtt, Mqtt5BlockingClient.Mqtt5Publishes received)
+        implements AutoCloseable {
     static HiveClient connect(String clientId) {
         return connect(clientId, SuiteUsers.password("client"));
     }
 
     static HiveClient connect(String clientId, String password) {
-        URI listener = Listeners.uri("mqtt");
+        return connect(Listeners.uri("mqtt"), clientId, "client", password);
+    }
+
+    public static HiveClient connect(URI listener, String clientId, String user, String password) {
         Mqtt5BlockingClient mqtt = Mqtt5Client.builder()
                 .identifier(clientId)
                 .serverHost(listener.getHost())
@@ -30,18 +34,18 @@ record HiveClient(Mqtt5BlockingClient mqtt, Mqtt5BlockingClient.Mqtt5Publishes r
                 .cleanStart(false)
                 .sessionExpiryInterval(3600)
                 .simpleAuth()
-                .username("client")
+                .username(user)
                 .password(password.getBytes(UTF_8))
                 .applySimpleAuth()
                 .send();
         return client;
     }
 
-    void subscribe(String filter) {
+    public void subscribe(String filter) {
         mqtt.subscribeWith().topicFilter(filter).qos(MqttQos.EXACTLY_ONCE).send();
     }
 
-    void publish(String topic, MqttQos qos, String payload) {
+    public void publish(String topic, MqttQos qos, String payload) {
         mqtt.publishWith()
                 .topic(topic)
                 .qos(qos)
@@ -53,7 +57,7 @@ record HiveClient(Mqtt5BlockingClient mqtt, Mqtt5BlockingClient.Mqtt5Publishes r
         return received.receive(1, TimeUnit.MINUTES).orElseThrow();
     }
 
-    String nextPayload() throws InterruptedException {
+    public String nextPayload() throws InterruptedException {
         return new String(next().getPayloadAsBytes(), UTF_8);
     }
 
