@@ -17,6 +17,7 @@
   <properties>
     <!-- The short form of a long run, see docs/campaigns.md -->
     <campaign.access>100</campaign.access>
+    <campaign.link.faults>4</campaign.link.faults>
     <campaign.redelivery>2000</campaign.redelivery>
     <campaign.replay>150</campaign.replay>
     <campaign.replay.kills>8</campaign.replay.kills>
@@ -129,6 +130,7 @@
       <id>campaign</id>
       <properties>
         <campaign.access>3000</campaign.access>
+        <campaign.link.faults>200</campaign.link.faults>
         <campaign.redelivery>100000</campaign.redelivery>
         <campaign.replay>10000</campaign.replay>
         <campaign.replay.kills>50</campaign.replay.kills>
@@ -201,6 +203,7 @@
         <configuration>
           <systemPropertyVariables>
             <campaign.access>${campaign.access}</campaign.access>
+            <campaign.link.faults>${campaign.link.faults}</campaign.link.faults>
             <campaign.redelivery>${campaign.redelivery}</campaign.redelivery>
             <campaign.replay>${campaign.replay}</campaign.replay>
             <campaign.replay.kills>${campaign.replay.kills}</campaign.replay.kills>

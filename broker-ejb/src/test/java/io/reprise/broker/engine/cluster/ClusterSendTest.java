@@ -34,6 +34,7 @@ import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.vpn.VpnEndListeners;
 import io.reprise.broker.model.vpn.VpnName;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +46,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ClusterSendTest {
-    private final InMemoryCluster cluster = InMemoryCluster.start(2);
+    private final InMemoryCluster cluster =
+            InMemoryCluster.start(2, settings -> settings.withCheckpointInterval(Duration.ofHours(1)));
     private final Node owner = cluster.node(0);
     private final Node other = cluster.node(1);
     private final MessageVpn vpn = other.vpn();
@@ -227,5 +229,36 @@ class ClusterSendTest {
         cluster.catalog().createVpn(VpnName.of("new"), VpnSettings.DEFAULTS);
 
         assertThat(other.broker().storedVpnNames()).containsExactly("default", "new");
+    }
+
+    @Test
+    void aCommitThatTheDatabaseLostRaisesAnAlarm() {
+        vpn.commit(unit("lost")).orThrow();
+
+        cluster.catalog().store(Broker.DEFAULT_VPN).loseLastEntry();
+        owner.kill();
+
+        soon().untilAsserted(() -> assertThat(alarms(other, AlarmCode.COMMITS_LOST))
+                .singleElement()
+                .asString()
+                .matches(": this node saw commit (\\d+) in epoch \\d+, but epoch \\d+ opened at commit \\1"));
+    }
+
+    @Test
+    void aSendEndsAfterThePublishTimeout() {
+        try (InMemoryCluster impatient = InMemoryCluster.start(
+                2,
+                settings -> settings.build().node().equals("node0")
+                        ? settings
+                        : settings.withPublishTimeout(Duration.ofMillis(50)))) {
+            Node node = impatient.node(1);
+
+            node.cut();
+            
+
+            assertRejected(node.vpn().commit(unit("never sent")), ErrorCode.VPN_STARTING);
+            assertThatThrownBy(() -> node.vpn().preparedBranches())
+                    .hasMessageContaining("VPN 'default' is not available");
+        }
     }
 }

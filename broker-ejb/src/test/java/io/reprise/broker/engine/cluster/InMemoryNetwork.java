@@ -57,7 +57,7 @@ public final class InMemoryNetwork {
 
         /** Waits until this member has processed the views and frames that have reached it. */
         public void awaitDelivered() {
-            CompletableFuture.runAsync(() -> {}, receiver).join();
+            if (!receiver.isShutdown()) { CompletableFuture.runAsync(() -> {}, receiver).join(); }
         }
 
         @Override
@@ -103,6 +103,12 @@ public final class InMemoryNetwork {
         /** Delays the frames to this member until {@link #release}, without changing any view. */
         public void hold() {
             change(() -> holding = true);
+        }
+
+        public int heldFrames() {
+            synchronized (InMemoryNetwork.this) {
+                return held.size();
+            }
         }
 
         public void release() {

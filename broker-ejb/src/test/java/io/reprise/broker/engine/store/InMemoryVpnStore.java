@@ -124,6 +124,13 @@ public final class InMemoryVpnStore implements VpnStore {
         }
     }
 
+    /** Removes the newest entry, as a failover to a lagging replica would. */
+    public void loseLastEntry() {
+        synchronized (rows) {
+            rows.log.pollLastEntry();
+        }
+    }
+
     /** Every entry there is, in order. */
     public List<LogEntry> log() {
         synchronized (rows) {

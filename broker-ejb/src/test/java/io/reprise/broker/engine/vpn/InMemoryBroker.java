@@ -1,10 +1,14 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.engine.cluster.ClusterMember;
+import io.reprise.broker.engine.cluster.InMemoryNetwork;
 import io.reprise.broker.engine.configuration.EngineSettings;
+import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.store.InMemoryVpnCatalog;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -16,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The real engine on in-memory stores, for the tests of other modules. It starts with the default VPN; use {@link #broker()} to
@@ -29,6 +34,7 @@ public final class InMemoryBroker implements AutoCloseable {
     private final EngineSettings settings;
     private final InstantSource clock;
     private final EngineBroker broker;
+    private final @Nullable EngineBroker linkedNode;
 
     private InMemoryBroker(InMemoryVpnCatalog catalog, EngineSettings settings, InstantSource clock) {
         this.catalog = catalog;
@@ -38,7 +44,30 @@ public final class InMemoryBroker implements AutoCloseable {
         EngineThreads threads = clock instanceof SettableClock timer
                 ? new EngineThreads(InMemoryBroker::daemon, background, this::wakeUp, timer)
                 : new EngineThreads(InMemoryBroker::daemon, background, this::wakeUp);
-        broker = EngineBroker.open(() -> catalog, threads, settings, clock);
+        if (Boolean.getBoolean(OverLink.PROPERTY)) {
+            catalog.owners().ownerSilence(Duration.ofMillis(480));
+            catalog.owners().assumeHeartbeats();
+            catalog.owners().silence("linked");
+            InMemoryNetwork network = new InMemoryNetwork();
+            broker = join(network, threads, settings);
+            linkedNode = join(
+                    network,
+                    threads,
+                    TestSettings.defaults("linked")
+                            .withPublishTimeout(settings.publishTimeout())
+                            .build());
+        } else {
+            broker = EngineBroker.open(() -> catalog, threads, settings, clock);
+            linkedNode = null;
+        }
+    }
+
+    private EngineBroker join(InMemoryNetwork network, EngineThreads threads, EngineSettings own) {
+        EngineBroker node = EngineBroker.openSoon(
+                () -> catalog, threads, own, clock, new ClusterMember(network.port(own.node()), own.node()));
+        EngineBroker.startFeatures(FeatureHost.of(() -> node));
+        InMemoryCluster.soon().until(() -> node.forClients().health().stream().allMatch(HealthCheck::up));
+        return node;
     }
 
     /** Starts a broker on the system clock. Background tasks run every 50 ms. */
@@ -54,17 +83,17 @@ public final class InMemoryBroker implements AutoCloseable {
     }
 
     public Broker broker() {
-        return broker;
+        return linkedNode == null ? broker : linkedNode.forClients();
     }
 
     /** Returns the default VPN, without access control. */
     public MessageVpn vpn() {
-        return broker.vpn(Broker.DEFAULT_VPN);
+        return broker().vpn(Broker.DEFAULT_VPN);
     }
 
     /** Returns the administration of the default VPN. */
     public VpnAdministration administration() {
-        return broker.administration(Broker.DEFAULT_VPN);
+        return broker().administration(Broker.DEFAULT_VPN);
     }
 
     /** Returns the current store of a VPN, for injecting database faults. */
@@ -75,7 +104,10 @@ public final class InMemoryBroker implements AutoCloseable {
     /** Waits until everything submitted to the VPN so far is stored and applied. Does nothing if the VPN is not served. */
     public void flush(String vpn) {
         Tenure tenure = broker.life(vpn).tenureOrNull();
-        if (tenure != null) {
+        if (tenure != null && linkedNode != null) {
+            // Follows the earlier frames to the owner, and waits for its committer.
+            broker().vpn(vpn).preparedBranches();
+        } else if (tenure != null) {
             tenure.core().atBoundary(state -> true);
         }
     }
@@ -117,6 +149,7 @@ public final class InMemoryBroker implements AutoCloseable {
 
     @Override
     public void close() {
+        broker().close(Duration.ZERO);
         broker.close(Duration.ZERO);
         background.shutdownNow();
         wakeUps.shutdown();

@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
@@ -51,18 +52,25 @@ public final class ThreadPools implements AutoCloseable {
         return pool;
     }
 
-    /** Starts a pool that grows while all its threads are busy. After {@link #close}, tasks run on the thread that submits them. */
+    /**
+     * Starts a pool that grows while all its threads are busy, and never rejects a task. A server that is shutting down creates no more
+     * threads [LOG.md L29], so tasks then go to a fixed reserve. After {@link #close}, they run on the thread that submits them.
+     */
     public Executor startElastic(String name) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                0,
-                Integer.MAX_VALUE,
-                1,
-                TimeUnit.MINUTES,
-                new SynchronousQueue<>(),
-                work -> newThread(name, work),
-                (task, stopped) -> task.run());
+                0, Integer.MAX_VALUE, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), work -> newThread(name, work));
         pools.add(pool);
-        return pool;
+        return orElse(pool, orElse(start(name + "-reserve", WORKERS), Runnable::run));
+    }
+
+    private static Executor orElse(Executor preferred, Executor fallback) {
+        return task -> {
+            try {
+                preferred.execute(task);
+            } catch (RejectedExecutionException | IllegalStateException stopped) {
+                fallback.execute(task);
+            }
+        };
     }
 
     private Thread newThread(String name, Runnable work) {

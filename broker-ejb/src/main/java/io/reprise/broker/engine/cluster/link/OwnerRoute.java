@@ -61,10 +61,18 @@ public final class OwnerRoute {
     public @Nullable Target target() {
         ClusterLink current = link;
         OwnedEpoch owned = engine.owned(vpnName);
-        if (current != null && current.isOpen() && (owned == null || owned.epoch() < current.epoch())) {
-            return new Target.Remote(current);
+        if (owned != null && !owned.isEnding() && !isSuperseded(owned)) {
+            return new Target.Local(owned);
         }
-        return owned == null || owned.isEnding() ? null : new Target.Local(owned);
+        return current != null && current.isOpen() ? new Target.Remote(current) : null;
+    }
+
+    /** A node that was frozen may learn of its successor before its engine does. */
+    private boolean isSuperseded(OwnedEpoch owned) {
+        return engine.owners()
+                .owner(vpnName)
+                .filter(owner -> owner.epoch() > owned.epoch())
+                .isPresent();
     }
 
     /** Implements {@link io.reprise.broker.engine.cluster.Routes#call}. */

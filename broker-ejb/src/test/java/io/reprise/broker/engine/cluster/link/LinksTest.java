@@ -1,0 +1,218 @@
+package io.reprise.broker.engine.cluster.link;
+
+import static io.reprise.broker.engine.vpn.InMemoryCluster.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.reprise.broker.engine.cluster.ClusterEngine;
+import io.reprise.broker.engine.cluster.InMemoryNetwork;
+import io.reprise.broker.engine.cluster.Link;
+import io.reprise.broker.engine.cluster.LinkHandler;
+import io.reprise.broker.engine.cluster.LinkService;
+import io.reprise.broker.engine.cluster.NotExecutedException;
+import io.reprise.broker.engine.cluster.Reply;
+import io.reprise.broker.engine.cluster.ServiceId;
+import io.reprise.broker.engine.cluster.Transport;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.vpn.Broker;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The link protocol between two nodes, with a service whose requests the test answers. */
+class LinksTest {
+    private static final byte[] EMPTY = {};
+
+    private final ExecutorService workers = Executors.newCachedThreadPool();
+    private final InMemoryNetwork network = new InMemoryNetwork();
+    private final List<InMemoryNetwork.Port> ports = new ArrayList<>();
+    private final BlockingQueue<Reply> requests = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ClusterLink> accepted = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> ends = new LinkedBlockingQueue<>();
+    private final Member owner = join("a", "a", "db");
+    private final Member caller = join("b", "b", "db");
+
+    private record Member(Links links, InMemoryNetwork.Port port) {}
+
+    private final class Service implements LinkService, LinkHandler {
+        @Override
+        public ServiceId id() {
+            return ServiceId.SEND;
+        }
+
+        @Override
+        public LinkHandler atOwner(Link link, Broker local) {
+            accepted.add((ClusterLink) link);
+            return this;
+        }
+
+        @Override
+        public void requested(WireReader frame, Reply reply) {
+            requests.add(reply);
+        }
+
+        @Override
+        public void ended(String reason) {
+            ends.add(reason);
+        }
+    }
+
+    private Member join(String node, String transactionNodeId, String database) {
+        ClusterEngine withoutVpns = (ClusterEngine) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {ClusterEngine.class}, (proxy, method, arguments) -> null);
+        InMemoryNetwork.Port port = network.port(node);
+        Links links = new Links(port, withoutVpns, workers, vpn -> List.of(new Service()), () -> {});
+        links.start(new NodeIdentity(node, transactionNodeId, database));
+        ports.add(port);
+        ports.forEach(InMemoryNetwork.Port::awaitDelivered);
+        return new Member(links, port);
+    }
+
+    private ClusterLink greet(Member from) {
+        return from.links().open(owner.port().address(), Links.NO_VPN);
+    }
+
+    private ClusterLink open() {
+        ClusterLink link = greet(caller);
+        soon().until(link::isOpen);
+        return link;
+    }
+
+    private static String endOf(ClusterLink link) {
+        link.settled().join();
+        return String.valueOf(link.endReason());
+    }
+
+    private static void assertNotExecuted(CompletableFuture<?> request) {
+        assertThatThrownBy(request::join).hasCauseInstanceOf(NotExecutedException.class);
+    }
+
+    private static void assertUnknown(CompletableFuture<?> request) {
+        assertThatThrownBy(request::join)
+                .cause()
+                .isInstanceOfSatisfying(
+                        BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.OUTCOME_UNKNOWN));
+    }
+
+    @AfterEach
+    void close() {
+        ports.forEach(InMemoryNetwork.Port::cut);
+        ports.forEach(InMemoryNetwork.Port::awaitDelivered);
+        ports.forEach(InMemoryNetwork.Port::close);
+    }
+
+    @Test
+    void refusesAGreetingWithTheReason() {
+        assertThat(endOf(greet(join("c", "c", "other")))).isEqualTo("nodes 'a' and 'c' use different databases");
+        assertThat(endOf(greet(join("d", "a", "db"))))
+                .isEqualTo("nodes 'a' and 'd' have the same transaction node identifier 'a'");
+        assertThat(endOf(caller.links().open(owner.port().address(), "orders")))
+                .isEqualTo("node 'a' has not opened the VPN");
+    }
+
+    @Test
+    void refusesOtherVersionsAndUnknownLinksAndSurvivesMalformedPackets() throws InterruptedException {
+        BlockingQueue<byte[]> answers = new LinkedBlockingQueue<>();
+        InMemoryNetwork.Port raw = network.port("raw");
+        ports.add(raw);
+        raw.start(new Transport.Listener() {
+            @Override
+            public void viewChanged(Set<String> members, boolean merged) {}
+
+            @Override
+            public void received(String sender, byte[] frame) {
+                answers.add(frame);
+            }
+        });
+        String address = owner.port().address();
+
+        List.of(EMPTY, new byte[] {99}, PacketType.GREETING.begin(6).toByteArray())
+                .forEach(packet -> raw.send(address, packet));
+        raw.send(address, PacketType.GREETING.begin(7).writeVarInt(99).toByteArray());
+        assertThat(answers.take())
+                .isEqualTo(
+                        PacketType.end(7, "node 'a' uses cluster protocol version 1, not 99", ClusterLink.ANY_REQUEST));
+        raw.send(address, PacketType.DATA.begin(7).toByteArray());
+        assertThat(answers.take()).isEqualTo(PacketType.end(7, "the other node has ended it", ClusterLink.ANY_REQUEST));
+    }
+
+    @Test
+    void aGreetingEndsThePreviousLinkAndWaitsForItsOperations() throws InterruptedException {
+        CompletableFuture<WireReader> running = open().request(ServiceId.SEND, EMPTY);
+        Reply reply = requests.take();
+
+        ClusterLink second = greet(caller);
+
+        assertUnknown(running);
+        assertThat(ends.take()).endsWith("the caller opened a new link");
+        assertThat(accepted).hasSize(1);
+        reply.answer(EMPTY);
+        soon().until(second::isOpen);
+    }
+
+    @Test
+    void aRetiringOwnerAnswersWhatItTookAndExecutesNothingElse() throws InterruptedException {
+        ClusterLink link = open();
+        CompletableFuture<WireReader> taken = link.request(ServiceId.SEND, EMPTY);
+        Reply reply = requests.take();
+
+        accepted.take().retire("stopping");
+
+        assertNotExecuted(link.request(ServiceId.SEND, EMPTY));
+        owner.port().hold();
+        CompletableFuture<WireReader> inTransit = link.request(ServiceId.SEND, EMPTY);
+        soon().until(() -> owner.port().heldFrames() == 1);
+        reply.answer(new byte[] {42});
+        assertThat(taken.join().readByte()).isEqualTo(42);
+        assertNotExecuted(inTransit);
+        owner.port().release();
+        owner.port().awaitDelivered();
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
+    void aMergeEndsTheLinkAndLeavesOnlySentRequestsUnknown() throws InterruptedException {
+        ClusterLink link = open();
+        CompletableFuture<WireReader> sent = link.request(ServiceId.SEND, EMPTY);
+        requests.take();
+
+        caller.port().merge();
+
+        assertUnknown(sent);
+        assertNotExecuted(link.request(ServiceId.SEND, EMPTY));
+        assertThat(ends.take()).endsWith("the cluster was partitioned");
+    }
+
+    @Test
+    void aLostPacketEndsTheLink() {
+        ClusterLink link = open();
+        owner.port().loseNextFrame();
+
+        assertNotExecuted(link.request(ServiceId.SEND, new byte[Outbox.PACKET_BYTES]));
+
+        assertThat(endOf(link)).isEqualTo("packet 1 was lost");
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
+    void silenceEndsTheLink() {
+        ClusterLink link = open();
+
+        IntStream.range(0, 8).forEach(second -> caller.links().secondPassed());
+        assertThat(link.isOpen()).isTrue();
+        caller.links().secondPassed();
+
+        assertThat(endOf(link)).isEqualTo("nothing was received for 8 s");
+    }
+}
