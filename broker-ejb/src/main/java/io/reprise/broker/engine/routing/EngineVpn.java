@@ -43,11 +43,11 @@ import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
 /** A caller's connection to a VPN: checks its units of work and queues them in the current ownership epoch. Thread-safe. */
-final class EngineVpn implements MessageVpn {
+public final class EngineVpn implements MessageVpn {
     private final CallScope scope;
     private final ClientTally client;
 
-    EngineVpn(CallScope scope, ClientTally client) {
+    public EngineVpn(CallScope scope, ClientTally client) {
         this.scope = scope;
         this.client = client;
     }

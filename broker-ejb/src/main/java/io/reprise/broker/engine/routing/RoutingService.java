@@ -37,11 +37,7 @@ public class RoutingService extends Feature<Routing> implements Routing {
         if (epoch != null) {
             scope.access().requireConnect(epoch.core().directory());
         }
-        return connection(scope);
-    }
 
-    /** Returns a connection without checking access now. Each of its calls does that. */
-    public static MessageVpn connection(CallScope scope) {
         return new EngineVpn(scope, ClientTally.NOBODY);
     }
 

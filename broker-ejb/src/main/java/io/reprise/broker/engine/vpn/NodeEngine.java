@@ -1,11 +1,12 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.engine.client.ClientTally;
 import io.reprise.broker.engine.cluster.ClusterEngine;
 import io.reprise.broker.engine.cluster.OwnedEpoch;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.repair.DamagedVpn;
-import io.reprise.broker.engine.routing.RoutingService;
+import io.reprise.broker.engine.routing.EngineVpn;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -64,7 +65,7 @@ record NodeEngine(EngineBroker local, EngineVpns vpns, FeatureHost features) imp
 
     @Override
     public MessageVpn connection(Caller caller) {
-        return RoutingService.connection(features.scope(caller));
+        return new EngineVpn(features.scope(caller), ClientTally.NOBODY);
     }
 
     @Override

@@ -254,7 +254,6 @@ class ClusterSendTest {
             Node node = impatient.node(1);
 
             node.cut();
-            
 
             assertRejected(node.vpn().commit(unit("never sent")), ErrorCode.VPN_STARTING);
             assertThatThrownBy(() -> node.vpn().preparedBranches())

@@ -57,7 +57,9 @@ public final class InMemoryNetwork {
 
         /** Waits until this member has processed the views and frames that have reached it. */
         public void awaitDelivered() {
-            if (!receiver.isShutdown()) { CompletableFuture.runAsync(() -> {}, receiver).join(); }
+            if (!receiver.isShutdown()) {
+                CompletableFuture.runAsync(() -> {}, receiver).join();
+            }
         }
 
         @Override

@@ -195,7 +195,8 @@ public final class InMemoryCluster implements AutoCloseable {
         /** Separates the node from the others, but not from the database. */
         public void cut() {
             faulty = true;
-            port().cut(); port().awaitDelivered();
+            port().cut();
+            port().awaitDelivered();
         }
 
         /** Ends a {@link #freeze} or a {@link #cut}. */

@@ -15,17 +15,18 @@ public @interface OverLink {
     String PROPERTY = "reprise.test.linked";
 
     final class Switch implements BeforeAllCallback, AfterAllCallback {
-        private String before = "";
 
         @Override
         public void beforeAll(ExtensionContext context) {
-            before = System.getProperty(PROPERTY, "false");
+            context.getStore(ExtensionContext.Namespace.GLOBAL).put(PROPERTY, System.getProperty(PROPERTY, "false"));
             System.setProperty(PROPERTY, "true");
         }
 
         @Override
         public void afterAll(ExtensionContext context) {
-            System.setProperty(PROPERTY, before);
+            System.setProperty(
+                    PROPERTY,
+                    context.getStore(ExtensionContext.Namespace.GLOBAL).get(PROPERTY, String.class));
         }
     }
 }

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Outcomes, flow control and refusals, frame by frame. */
-final class LinkProtocolTest extends AmqpFixture {
+class LinkProtocolTest extends AmqpFixture {
     private static final byte[] DURABLE = RawPeer.encode(new Header().setDurable(true), new AmqpValue<>("a"));
 
     static Stream<Arguments> returningOutcomes() {

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Queues, transactions and replay through stock Qpid JMS. */
-final class RemoteQueueTest extends AmqpFixture {
+class RemoteQueueTest extends AmqpFixture {
     @Test
     void keepsOrderBeyondEveryCreditWindow() {
         JMSContext context = context("?jms.forceAsyncSend=true", JMSContext.AUTO_ACKNOWLEDGE);

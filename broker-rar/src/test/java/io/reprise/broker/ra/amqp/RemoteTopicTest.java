@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Subscriptions through stock Qpid JMS. */
-final class RemoteTopicTest extends AmqpFixture {
+class RemoteTopicTest extends AmqpFixture {
     private final JmsTopic prices = new JmsTopic("prices/eu");
 
     private JMSContext shop() {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What counts as done, and what returns with which count [spec 4.3]. */
-final class AcknowledgingTest extends ClientFixture {
+class AcknowledgingTest extends ClientFixture {
     @Test
     void autoAcknowledgesEachMessageWhenItIsReceived() throws JMSException {
         put("a", "b");

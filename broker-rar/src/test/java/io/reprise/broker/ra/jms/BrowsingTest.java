@@ -19,7 +19,7 @@ import java.util.NoSuchElementException;
 import org.junit.jupiter.api.Test;
 
 /** A browser sees what is there and leaves it there. */
-final class BrowsingTest extends ClientFixture {
+class BrowsingTest extends ClientFixture {
     private static List<String> texts(Enumeration<?> messages) throws JMSException {
         List<String> texts = new ArrayList<>();
         while (messages.hasMoreElements()) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Consumers that ask for a replay by their destination's options. */
-final class DestinationOptionsTest extends ClientFixture {
+class DestinationOptionsTest extends ClientFixture {
     private static final ReplicationGroupMsgId ID = new ReplicationGroupMsgId(7, 42);
     private Session session;
 

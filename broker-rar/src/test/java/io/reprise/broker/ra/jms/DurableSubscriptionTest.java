@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Durable subscriptions are topic endpoints. */
-final class DurableSubscriptionTest extends ClientFixture {
+class DurableSubscriptionTest extends ClientFixture {
     private final RepriseTopic quakes = new RepriseTopic("quakes/>");
 
     private void publish(String topic, String text) throws JMSException {

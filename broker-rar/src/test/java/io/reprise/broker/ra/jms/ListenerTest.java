@@ -14,7 +14,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
 /** Message listeners in a plain JVM. */
-final class ListenerTest extends ClientFixture {
+class ListenerTest extends ClientFixture {
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
 
     private String next() throws InterruptedException {

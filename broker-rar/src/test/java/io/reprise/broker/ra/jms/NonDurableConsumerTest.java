@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Consumers of a topic without durable subscription: a temporary topic endpoint, with acknowledgements and redelivery [spec 3.4]. */
-final class NonDurableConsumerTest extends ClientFixture {
+class NonDurableConsumerTest extends ClientFixture {
     private final RepriseTopic quakes = new RepriseTopic("quakes/>");
     private Session session;
     private MessageProducer producer;

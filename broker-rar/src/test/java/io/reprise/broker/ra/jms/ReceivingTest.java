@@ -16,7 +16,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
 /** When a receive waits, and what ends it. */
-final class ReceivingTest extends ClientFixture {
+class ReceivingTest extends ClientFixture {
     private final BlockingQueue<String> results = new LinkedBlockingQueue<>();
 
     private Thread receiving(MessageConsumer consumer, long timeoutMillis) {

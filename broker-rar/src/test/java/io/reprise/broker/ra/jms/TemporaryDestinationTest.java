@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Temporary queues and topics: their connection's, and gone with it [JMS 3.1 §6.2.2]. */
-final class TemporaryDestinationTest extends ClientFixture {
+class TemporaryDestinationTest extends ClientFixture {
     private Session session;
 
     @BeforeEach

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A session's own transaction. */
-final class TransactedSessionTest extends ClientFixture {
+class TransactedSessionTest extends ClientFixture {
     private Session session;
     private MessageConsumer consumer;
     private MessageProducer producer;

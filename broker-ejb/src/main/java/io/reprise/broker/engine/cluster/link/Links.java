@@ -99,8 +99,10 @@ public final class Links implements Transport.Listener {
     @Override
     public void viewChanged(Set<String> current, boolean merged) {
         // A link that opens in the merged view has lost nothing.
-List<ClusterLink> earlier = List.copyOf(links.values());
-members = Set.copyOf(current); for (ClusterLink link : links.values()) { if (merged && earlier.contains(link)) {
+        List<ClusterLink> earlier = List.copyOf(links.values());
+        members = Set.copyOf(current);
+        for (ClusterLink link : links.values()) {
+            if (merged && earlier.contains(link)) {
                 link.abort("the cluster was partitioned");
             } else if (!current.contains(link.member())) {
                 link.abort("a node left the cluster");

@@ -279,7 +279,7 @@ public final class ClusterRoutes implements Routes, Membership {
     /** Finishes this node's own sends, then answers what other nodes have sent and ends the links. Each step waits at most so long. */
     public void closeLinks(Duration limit) {
         // Without another node, nobody will answer.
-long deadlineNanos = System.nanoTime() + (members().size() > 1 ? limit.toNanos() : 0);
+        long deadlineNanos = System.nanoTime() + (members().size() > 1 ? limit.toNanos() : 0);
         for (ClusterVpn vpn : vpns.values()) {
             for (PendingOutcome send : vpn.sends().outstanding()) {
                 CompletableFuture<Boolean> settled = new CompletableFuture<>();

@@ -18,8 +18,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javax.transaction.xa.Xid;
 
@@ -81,17 +81,18 @@ final class RouteAlarms {
     }
 
     private void checkBranches() {
-        List<String> present =
-                peers.members().stream().map(Peers.Peer::transactionNodeId).toList();
-        Predicate<Xid> orphaned = xid -> BranchId.of(xid)
-                .transactionNode()
-                .filter(node -> !present.contains(node))
-                .isPresent();
         try {
+            List<Xid> branches = engine.local().vpn(route.vpnName()).preparedBranches();
+            List<Peers.Peer> linked = peers.members();
+            Set<String> view = engine.owners().membership().orElseThrow().members();
+            // A member that has only just joined has not named itself yet.
+            if (!linked.stream().map(Peers.Peer::address).toList().containsAll(view)) {
+                return;
+            }
+            Set<Xid> orphaned =
+                    branches.stream().filter(xid -> isOrphaned(xid, linked)).collect(Collectors.toSet());
             // The ages come from the database, so they are read only if needed.
-            boolean any = engine.local().vpn(route.vpnName()).preparedBranches().stream()
-                    .anyMatch(orphaned);
-            set(AlarmCode.BRANCH_ORPHANED, any ? describeByNode(orphaned) : Map.of());
+            set(AlarmCode.BRANCH_ORPHANED, orphaned.isEmpty() ? Map.of() : describeByNode(orphaned));
         } catch (BrokerException e) {
             LOG.log(
                     System.Logger.Level.DEBUG,
@@ -100,9 +101,17 @@ final class RouteAlarms {
         }
     }
 
-    private Map<String, String> describeByNode(Predicate<Xid> orphaned) {
+    private static boolean isOrphaned(Xid xid, List<Peers.Peer> members) {
+        return BranchId.of(xid)
+                .transactionNode()
+                .filter(node ->
+                        members.stream().map(Peers.Peer::transactionNodeId).noneMatch(node::equals))
+                .isPresent();
+    }
+
+    private Map<String, String> describeByNode(Set<Xid> orphaned) {
         return engine.local().administration(route.vpnName()).transactions().list().stream()
-                .filter(branch -> branch.state() == TransactionState.IN_DOUBT && orphaned.test(branch.xid()))
+                .filter(branch -> branch.state() == TransactionState.IN_DOUBT && orphaned.contains(branch.xid()))
                 .collect(Collectors.groupingBy(
                         TransactionView::node,
                         Collectors.collectingAndThen(

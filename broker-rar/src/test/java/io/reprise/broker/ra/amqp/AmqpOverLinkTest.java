@@ -1,0 +1,19 @@
+package io.reprise.broker.ra.amqp;
+
+import io.reprise.broker.engine.vpn.OverLink;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+
+/** Repeats suites of this package on a cluster node that does not own the VPN. */
+@OverLink
+@Tag("campaign")
+class AmqpOverLinkTest {
+    @Nested
+    class RemoteQueueSuite extends RemoteQueueTest {}
+
+    @Nested
+    class RemoteTopicSuite extends RemoteTopicTest {}
+
+    @Nested
+    class LinkProtocolSuite extends LinkProtocolTest {}
+}

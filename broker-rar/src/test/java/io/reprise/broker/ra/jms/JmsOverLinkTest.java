@@ -1,0 +1,37 @@
+package io.reprise.broker.ra.jms;
+
+import io.reprise.broker.engine.vpn.OverLink;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+
+/** Repeats suites of this package on a cluster node that does not own the VPN. */
+@OverLink
+@Tag("campaign")
+class JmsOverLinkTest {
+    @Nested
+    class AcknowledgingSuite extends AcknowledgingTest {}
+
+    @Nested
+    class BrowsingSuite extends BrowsingTest {}
+
+    @Nested
+    class DurableSubscriptionSuite extends DurableSubscriptionTest {}
+
+    @Nested
+    class DestinationOptionsSuite extends DestinationOptionsTest {}
+
+    @Nested
+    class ListenerSuite extends ListenerTest {}
+
+    @Nested
+    class NonDurableConsumerSuite extends NonDurableConsumerTest {}
+
+    @Nested
+    class ReceivingSuite extends ReceivingTest {}
+
+    @Nested
+    class TemporaryDestinationSuite extends TemporaryDestinationTest {}
+
+    @Nested
+    class TransactedSessionSuite extends TransactedSessionTest {}
+}

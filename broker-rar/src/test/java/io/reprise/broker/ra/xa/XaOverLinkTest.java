@@ -1,0 +1,19 @@
+package io.reprise.broker.ra.xa;
+
+import io.reprise.broker.engine.vpn.OverLink;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+
+/** Repeats suites of this package on a cluster node that does not own the VPN. */
+@OverLink
+@Tag("campaign")
+class XaOverLinkTest {
+    @Nested
+    class NarayanaSuite extends NarayanaTest {}
+
+    @Nested
+    class RecoveryOfAllVpnsSuite extends RecoveryOfAllVpnsTest {}
+
+    @Nested
+    class VpnXaResourceSuite extends VpnXaResourceTest {}
+}
