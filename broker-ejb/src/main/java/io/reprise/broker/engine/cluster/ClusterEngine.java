@@ -4,6 +4,7 @@ import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.MessageVpn;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,9 @@ public interface ClusterEngine {
     OwnedEpoch owned(String vpnName);
 
     OwnerDirectory owners();
+
+    /** Returns the time without a heartbeat after which any owner is replaced. Valid once the node has joined. */
+    Duration ownerSilence();
 
     /** Returns a test of whether the VPN has been deleted since; null if this node does not know the VPN. */
     @Nullable

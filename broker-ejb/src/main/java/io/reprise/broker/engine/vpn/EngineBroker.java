@@ -335,7 +335,7 @@ public final class EngineBroker implements Broker {
         watchVpns();
     }
 
-    private VpnCatalog connected() {
+    VpnCatalog connected() {
         VpnCatalog connected = database;
         if (connected == null) {
             throw new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, databaseDetail);

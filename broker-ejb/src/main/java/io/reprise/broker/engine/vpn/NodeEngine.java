@@ -108,4 +108,9 @@ record NodeEngine(EngineBroker local, EngineVpns vpns, FeatureHost features) imp
     public void requireDefinitions() {
         local.requireDefinitions();
     }
+
+    @Override
+    public Duration ownerSilence() {
+        return local.connected().owners().ownerSilence();
+    }
 }

@@ -215,7 +215,12 @@ public final class ClusterLink implements Link {
 
     /** Refuses new requests, answers the running ones, and then ends the link. */
     void retire(String reason) {
-        var unused = taken.close().thenRun(() -> end(reason));
+        if (established) {
+            var unused = taken.close().thenRun(() -> end(reason));
+        } else {
+            // The other node may not know this link, and would then never confirm its end.
+            abort(reason);
+        }
     }
 
     @Override

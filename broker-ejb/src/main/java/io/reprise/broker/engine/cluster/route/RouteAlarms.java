@@ -25,8 +25,6 @@ import javax.transaction.xa.Xid;
 
 /** Raises and clears the cluster's alarms for one VPN. */
 final class RouteAlarms {
-    /** Long enough for a greeting. */
-    private static final Duration UNREACHABLE_AFTER = Duration.ofSeconds(1);
 
     private static final Duration LOSS_SHOWN = Duration.ofHours(24);
     private static final System.Logger LOG = SafeLogger.of(RouteAlarms.class);
@@ -50,8 +48,9 @@ final class RouteAlarms {
 
     /** Never blocks. One thread at a time. */
     void check() {
+        // Any earlier, the heartbeat could be the last one of an owner that has died.
         boolean unreachable = route.target() == null
-                && route.outage().compareTo(UNREACHABLE_AFTER) > 0
+                && route.outage().compareTo(engine.ownerSilence()) > 0
                 && engine.owners()
                         .owner(route.vpnName())
                         .filter(this::isAliveButUnlinked)

@@ -9,6 +9,7 @@ import io.reprise.broker.engine.cluster.InMemoryNetwork;
 import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.LinkHandler;
 import io.reprise.broker.engine.cluster.LinkService;
+import io.reprise.broker.engine.cluster.NodeIdentity;
 import io.reprise.broker.engine.cluster.NotExecutedException;
 import io.reprise.broker.engine.cluster.Reply;
 import io.reprise.broker.engine.cluster.ServiceId;
@@ -126,7 +127,7 @@ class LinksTest {
         BlockingQueue<byte[]> answers = new LinkedBlockingQueue<>();
         InMemoryNetwork.Port raw = network.port("raw");
         ports.add(raw);
-        raw.start(new Transport.Listener() {
+        raw.start(new NodeIdentity("raw", "raw", "db"), new Transport.Listener() {
             @Override
             public void viewChanged(Set<String> members, boolean merged) {}
 
@@ -214,5 +215,15 @@ class LinksTest {
         caller.links().secondPassed();
 
         assertThat(endOf(link)).isEqualTo("nothing was received for 8 s");
+    }
+
+    @Test
+    void aStoppingNodeDoesNotWaitForAnUnansweredGreeting() {
+        owner.port().loseNextFrame();
+        ClusterLink link = greet(caller);
+
+        link.retire("stopping");
+
+        assertThat(link.peerEnded()).isDone();
     }
 }
