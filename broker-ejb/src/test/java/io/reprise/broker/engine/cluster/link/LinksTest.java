@@ -115,9 +115,9 @@ class LinksTest {
 
     @Test
     void refusesAGreetingWithTheReason() {
-        assertThat(endOf(greet(join("c", "c", "other")))).isEqualTo("nodes 'a' and 'c' use different databases");
+        assertThat(endOf(greet(join("c", "c", "other")))).contains("a different database from node 'a'");
         assertThat(endOf(greet(join("d", "a", "db"))))
-                .isEqualTo("nodes 'a' and 'd' have the same transaction node identifier 'a'");
+                .contains("node 'a' already has the transaction node identifier 'a'");
         assertThat(endOf(caller.links().open(owner.port().address(), "orders")))
                 .isEqualTo("node 'a' has not opened the VPN");
     }
