@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,6 +27,9 @@ import java.util.function.Function;
 /** The listeners of one broker and their connections. Close it before the broker. Thread-safe. */
 public final class WireServer implements AutoCloseable {
     private static final System.Logger LOG = SafeLogger.of(WireServer.class);
+
+    /** Keeps connection ids exact as JSON numbers. */
+    private static final long FIRST_ID_BOUND = 1L << 40;
 
     private final WireContext context;
     private final Map<Protocol, Function<WireContext, WireProtocol>> factories;
@@ -47,6 +51,10 @@ public final class WireServer implements AutoCloseable {
             WireHost host,
             Map<Protocol, Function<WireContext, WireProtocol>> factories) {
         WireServer server = new WireServer(new WireContext(broker, settings, host), factories);
+        if (broker.coordination().isPresent()) {
+            // Behind a load balancer, a request to disconnect may reach another node, where the id must match nothing.
+            server.lastId.set(ThreadLocalRandom.current().nextLong(FIRST_ID_BOUND));
+        }
         try {
             settings.listeners().forEach(server::listen);
         } catch (RuntimeException e) {
