@@ -20,11 +20,12 @@ record ServerPorts(int http, int management) {
         return new ServerPorts(http, management);
     }
 
+    /** Checks the ports that are not 0. */
     void checkFree() {
-        if (!FreePort.isFree(http)) {
+        if (http != 0 && !FreePort.isFree(http)) {
             throw busy(http, "HTTP");
         }
-        if (!FreePort.isFree(management)) {
+        if (management != 0 && !FreePort.isFree(management)) {
             throw busy(management, "the server's management interface");
         }
     }

@@ -167,6 +167,9 @@ public final class WildFlyServer implements AutoCloseable {
         }
         boolean portsAreFixed = ports != null || settings.httpPort() != 0 && settings.managementPort() != 0;
         for (int tries = 1; ; tries++) {
+            // Newly chosen ports are not probed again: a process that another thread is starting may briefly hold the
+            // first probe's socket.
+            (ports == null ? new ServerPorts(settings.httpPort(), settings.managementPort()) : ports).checkFree();
             Boot boot = boot(ports == null ? ServerPorts.of(settings) : ports);
             boolean busyPort = boot == Boot.WITH_ERRORS
                     && ServerCommand.foundAPortBusy(running().lastLines());
@@ -179,7 +182,6 @@ public final class WildFlyServer implements AutoCloseable {
     }
 
     private Boot boot(ServerPorts chosen) {
-        chosen.checkFree();
         ports = chosen;
         ChildProcess started = ChildProcess.start(new ProcessOrder(
                 "WildFly",
