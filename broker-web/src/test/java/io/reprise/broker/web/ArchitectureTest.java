@@ -14,6 +14,8 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.reprise.broker.engine.SingletonRules;
 import java.time.Instant;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -103,6 +105,8 @@ class ArchitectureTest {
 
     /** What waits for a thread of the server's, or has one do something; everything else of that package makes threads, or goes with them. */
     private static final Set<String> HANDING_OVER = Set.of(
+            CompletableFuture.class.getName(),
+            CompletionException.class.getName(),
             Executor.class.getName(),
             Future.class.getName(),
             RejectedExecutionException.class.getName(),
@@ -120,7 +124,14 @@ class ArchitectureTest {
                     type -> type.getPackageName().equals("java.util.concurrent")
                             && !HANDING_OVER.contains(type.getName())))
             .orShould()
-            .callConstructor(Thread.class, Runnable.class);
+            .callConstructor(Thread.class, Runnable.class)
+            .orShould()
+            .callMethodWhere(describe(
+                    "a future uses the JDK's threads",
+                    call -> call.getTargetOwner().isEquivalentTo(CompletableFuture.class)
+                            && call.getName().matches(".*(Async|Timeout|Executor)")
+                            && call.getTarget().getRawParameterTypes().stream()
+                                    .noneMatch(type -> type.isEquivalentTo(Executor.class))));
 
     @ArchTest
     static final ArchRule asksAClockForTheTime = noClasses()
