@@ -36,8 +36,8 @@ final class BenchServer implements AutoCloseable {
     private static final Duration READY_LIMIT = Duration.ofMinutes(2);
     private static final Duration RECLAIM_LIMIT = Duration.ofSeconds(3);
     private static final Duration LOOK_EVERY = Duration.ofMillis(100);
-    /** The block of the entry index that is being filled, and the one before. */
-    private static final int ENTRIES_THAT_STAY = 1_500;
+    /** The block of the entry index that is being filled, the one before, and the history of a topic. */
+    private static final int ENTRIES_THAT_STAY = 3_000;
 
     private static final String LOG = "bench";
     private static final Duration CALL_LIMIT = Duration.ofMinutes(5);
