@@ -192,7 +192,8 @@ final class EngineSession implements DeliverySession {
     @Override
     public @Nullable Delivery extendBatch(Delivery previous) {
         EngineDelivery last = find(previous.token());
-        EngineDelivery next = last != null && last.batchRole().isShareable() ? takeNow() : null;
+        // The transaction is open, so a selector looks only at the next few messages.
+        EngineDelivery next = last != null && last.batchRole().isShareable() ? takeNow(() -> true) : null;
         if (last == null || next == null) {
             return null;
         }

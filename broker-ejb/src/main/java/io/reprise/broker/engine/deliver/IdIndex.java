@@ -4,7 +4,9 @@ import io.reprise.broker.engine.collection.PackedTable;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.model.message.Message;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Set;
+import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,11 +15,17 @@ import org.jspecify.annotations.Nullable;
  * tested. Guarded by the {@link DispatchMonitor}.
  */
 final class IdIndex {
-    /** At about 20 B per message, this limits an index to a tenth of the heap. */
+    /** At about 20 B per message, this limits all indexes together to a tenth of the heap. */
     static final long MAX_MESSAGES = Runtime.getRuntime().maxMemory() / 200;
 
     private static final long NONE = FreeMessages.NONE;
     private static final int NO_ID = 0;
+
+    /** The shared limit is checked whenever an index has grown by this many messages. */
+    static final int GROWTH_MESSAGES = 1024;
+
+    /** All indexes on this heap. Those of deleted endpoints and ended epochs count until they are collected. */
+    private static final Set<IdIndex> ALL = Collections.newSetFromMap(new WeakHashMap<>());
 
     private final FreeMessages free;
     private final long maxMessages;
@@ -37,9 +45,14 @@ final class IdIndex {
     /** Per priority: every readable message up to this one is indexed, whether it is free or not. */
     private final long[] allIndexedTo = new long[Lanes.PRIORITIES];
 
+    private volatile long size;
+
     IdIndex(FreeMessages free, long maxMessages) {
         this.free = free;
         this.maxMessages = maxMessages;
+        synchronized (ALL) {
+            ALL.add(this);
+        }
     }
 
     /** Returns the sorted hashes that the look-ups take. */
@@ -57,11 +70,12 @@ final class IdIndex {
         if (contains(msgId)) {
             return true;
         }
-        if (hashesOf.size() >= maxMessages) {
+        if (isFull()) {
             return false;
         }
         long[] row = {msgId, hash(message.correlationId()), hash(message.messageId())};
         hashesOf.put(row);
+        size = hashesOf.size();
         for (int column = 1; column < row.length; column++) {
             if (row[column] != NO_ID) {
                 byHash.put(key(priority, row[column]), msgId);
@@ -72,9 +86,19 @@ final class IdIndex {
         return true;
     }
 
+    private boolean isFull() {
+        if (size == 0 || size % GROWTH_MESSAGES != 0) {
+            return size >= maxMessages;
+        }
+        synchronized (ALL) {
+            return ALL.stream().mapToLong(index -> index.size).sum() >= maxMessages;
+        }
+    }
+
     void remove(int priority, long msgId) {
         late.remove(priority, msgId);
         long[] row = hashesOf.remove(msgId);
+        size = hashesOf.size();
         if (row != null) {
             byHash.remove(key(priority, row[1]), msgId);
             byHash.remove(key(priority, row[2]), msgId);

@@ -4,10 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
+import java.lang.ref.Reference;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class IdIndexTest {
+    @Test
+    void indexesShareOneLimit() {
+        int step = IdIndex.GROWTH_MESSAGES;
+        Message message = Message.to(TopicName.of("t")).correlationId("a").build();
+        IdIndex first = new IdIndex(new FreeMessages(new Partitions()), 2L * step);
+        IdIndex second = new IdIndex(new FreeMessages(new Partitions()), 2L * step);
+        for (int msgId = 1; msgId <= step; msgId++) {
+            assertThat(first.add(4, msgId, message)).isTrue();
+            assertThat(second.add(4, msgId, message)).isTrue();
+        }
+
+        assertThat(second.add(4, step + 1, message)).isFalse();
+        Reference.reachabilityFence(first);
+    }
+
     @Test
     void aFullIndexLeavesTheRemainingMessagesToTheScan() {
         FreeMessages free = new FreeMessages(new Partitions());

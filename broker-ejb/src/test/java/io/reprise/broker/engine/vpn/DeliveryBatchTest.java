@@ -2,9 +2,13 @@ package io.reprise.broker.engine.vpn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.Prefetch;
+import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -38,6 +42,26 @@ class DeliveryBatchTest {
     @AfterEach
     void close() {
         broker.close();
+    }
+
+    @Test
+    void aBatchDoesNotSearchFarForASelectorsNextMatch() {
+        broker.createQueue("selected", "selected");
+        for (int i = 0; i <= 100; i++) {
+            broker.publish(Message.to(TopicName.of("selected"))
+                    .type(i < 2 || i == 100 ? "wanted" : "other")
+                    .text(i + ":")
+                    .build());
+        }
+        Flow flow = broker.vpn.bind(new BindRequest(
+                EndpointKind.QUEUE,
+                "selected",
+                "test",
+                "JMSType = 'wanted'",
+                Prefetch.INHERIT,
+                RedeliveryOverride.NONE));
+
+        assertThat(commitBatches(broker, flow.openSession(), 2)).containsExactly("0:1 1:1", "100:1");
     }
 
     @Test

@@ -58,7 +58,7 @@ final class HostedReceiver extends HostedConsumer implements DeliveryHandler {
     @Override
     public synchronized void onDrained(int unusedCredit) {
         drainStarted = false;
-        if (unusedCredit > 0 && isDraining()) {
+        if (unusedCredit > 0 && isDraining() && creditGeneration == generation()) {
             lapse();
             report(Notice.DRAINED, creditGeneration);
         } else {

@@ -100,7 +100,8 @@ public final class ConsumerLink {
         boolean returning = released;
         released = false;
         if (timeoutMillis == 0) {
-            return returning ? line.receive(RETURN_WAIT) : line.receiveNow();
+            Delivery returned = returning ? line.receive(RETURN_WAIT) : null;
+            return returned != null ? returned : line.receiveNow();
         }
         if (timeoutMillis > 0) {
             return line.receive(Duration.ofMillis(timeoutMillis));
