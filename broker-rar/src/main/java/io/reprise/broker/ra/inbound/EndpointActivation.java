@@ -51,6 +51,9 @@ public final class EndpointActivation implements Activation {
     private String listedAs = "";
     private @Nullable FlowDelivery delivery;
 
+    /** The last flow that ended. After a failover, some of its deliveries may still be running. */
+    private volatile @Nullable FlowDelivery previous;
+
     /** The next attempt to bind, or the end of a pause. */
     private Works.@Nullable Delayed next;
 
@@ -99,7 +102,7 @@ public final class EndpointActivation implements Activation {
             if (!status.move(ActivationState.STOPPED, "deactivated")) {
                 return;
             }
-            stopping = delivery;
+            stopping = delivery == null && previous != null && previous.running() > 0 ? previous : delivery;
             told = commons;
             cancelNext();
         }
@@ -321,7 +324,7 @@ public final class EndpointActivation implements Activation {
     private void bind(Broker broker) {
         int sessions = settings.delivery().maxSession();
         Flow flow = endpoint.bind(broker);
-        FlowDelivery made = new FlowDelivery(flow, sessions, this::flowEnded);
+        FlowDelivery made = new FlowDelivery(flow, sessions, this::sessionClosed);
         synchronized (this) {
             delivery = made;
             attempts = 0;
@@ -332,7 +335,7 @@ public final class EndpointActivation implements Activation {
             // Before the sessions start: one that ends at once reports a problem, which this must not overwrite.
             bound();
             made.start(
-                    sessions,
+                    previous,
                     environment.engine().vpn(endpoint.destination().vpnName()).vpn(),
                     receiver -> bean.presenter(receiver, endpoint.destination().vpnName(), this::ended),
                     environment.works());
@@ -425,17 +428,17 @@ public final class EndpointActivation implements Activation {
         unbound(why);
     }
 
-    /** Every session has come back: the broker ended the flow, or somebody stopped or paused it. */
-    private void flowEnded() {
+    /** A flow is over when its last session has closed. After a failover the first is enough, so that a slow delivery delays no others. */
+    private void sessionClosed(FlowDelivery over) {
         String why;
-        FlowDelivery over;
-        boolean failover;
+        boolean failover = clustered
+                && over.end().filter(end -> Coordination.isFailover(end.code())).isPresent();
         synchronized (this) {
-            over = delivery;
-            delivery = null;
-            if (over == null) {
+            if (delivery != over || (over.running() > 0 && !(failover && status.isBound()))) {
                 return;
             }
+            delivery = null;
+            previous = over;
             if (status.is(ActivationState.WAITING)) {
                 environment.works().execute(this::bind);
             }
@@ -444,10 +447,6 @@ public final class EndpointActivation implements Activation {
             }
             why = endpoint.destination() + ": " + over.endReason();
             status.move(ActivationState.WAITING, why);
-            failover = clustered
-                    && over.end()
-                            .filter(end -> Coordination.isFailover(end.code()))
-                            .isPresent();
             if (!failover) {
                 retryLater();
             }

@@ -9,33 +9,46 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A bound flow with its sessions. Thread-safe. */
 final class FlowDelivery {
     private final Flow flow;
-    private final Runnable ended;
+    private final Consumer<FlowDelivery> onSessionClosed;
+    private final List<CompletableFuture<Void>> closedSessions;
     private final List<SessionDelivery> sessions = new ArrayList<>();
     private final AtomicInteger open;
     private final CountDownLatch allClosed = new CountDownLatch(1);
 
-    /** @param ended called once, when every session has come back: after a stop, or because the broker ended the flow */
-    FlowDelivery(Flow flow, int count, Runnable ended) {
+    /** @param onSessionClosed called when each session has closed, after a stop, or because the broker ended the flow */
+    FlowDelivery(Flow flow, int count, Consumer<FlowDelivery> onSessionClosed) {
         this.flow = flow;
-        this.ended = ended;
+        this.onSessionClosed = onSessionClosed;
+        this.closedSessions =
+                Stream.generate(CompletableFuture<Void>::new).limit(count).toList();
         this.open = new AtomicInteger(count);
     }
 
-    /** Opens the sessions and begins. */
-    void start(int count, Settler vpn, Function<Receiver, Presenter> presenting, Works works) {
-        for (int i = 0; i < count; i++) {
+    /** Opens the sessions. Each begins when its predecessor on the previous flow has closed, so that {@code maxSession} holds. */
+    void start(@Nullable FlowDelivery previous, Settler vpn, Function<Receiver, Presenter> presenting, Works works) {
+        for (CompletableFuture<Void> closed : closedSessions) {
 
-            sessions.add(new SessionDelivery(vpn, flow, presenting, works, this::sessionClosed));
+            sessions.add(new SessionDelivery(vpn, flow, presenting, works, () -> sessionClosed(closed)));
         }
-        sessions.forEach(SessionDelivery::start);
+        for (int i = 0; i < sessions.size(); i++) {
+            if (previous == null || previous.closedSessions.get(i).isDone()) {
+                sessions.get(i).start();
+            } else {
+                previous.closedSessions.get(i).thenRun(sessions.get(i)::start);
+            }
+        }
     }
 
     /** Whether the flow is bound but receives nothing. */
@@ -81,10 +94,11 @@ final class FlowDelivery {
         return open.get();
     }
 
-    private void sessionClosed() {
+    private void sessionClosed(CompletableFuture<Void> closed) {
+        closed.complete(null);
         if (open.decrementAndGet() == 0) {
             allClosed.countDown();
-            ended.run();
         }
+        onSessionClosed.accept(this);
     }
 }

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -113,6 +114,32 @@ class BeanClusterTest {
 
         nodes.awaitEmptyQueue();
         assertThat(received).hasSize(60).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aSlowDeliveryDoesNotKeepTheOtherSessionsFromTheNextOwner() throws Exception {
+        CompletableFuture<Void> entered = new CompletableFuture<>();
+        CompletableFuture<Void> finish = new CompletableFuture<>();
+        listener = number -> {
+            if (entered.complete(null)) {
+                finish.join();
+            } else {
+                received.add(number);
+            }
+        };
+        activate(2, 1);
+        try {
+            put(0, 1);
+            soon().until(entered::isDone);
+
+            nodes.node(0).kill();
+            put(1, 10);
+
+            nodes.awaitEmptyQueue();
+            assertThat(received).hasSize(10).doesNotHaveDuplicates();
+        } finally {
+            finish.complete(null);
+        }
     }
 
     @Tag("campaign")
