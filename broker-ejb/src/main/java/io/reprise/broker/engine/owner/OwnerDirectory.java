@@ -38,13 +38,6 @@ public final class OwnerDirectory {
         return owners;
     }
 
-    /** Whether the VPN's owner is in this node's cluster view. */
-    public boolean isOwnedByMember(String vpn) {
-        Membership cluster = membership;
-        Owner owner = owners.get(vpn);
-        return cluster != null && owner != null && cluster.members().contains(owner.address());
-    }
-
     /** The listener receives the name of each VPN whose {@link #owner} has changed. It must not block. */
     public void onChange(Consumer<String> listener) {
         listeners.add(listener);

@@ -77,16 +77,14 @@ final class AlarmWatch implements Duty {
         }
     }
 
-    /** In a cluster, another owner is normal as long as this node can reach it. */
+    /** In a cluster, another owner is normal, unless it is a single server and has no address. */
     private void standby() {
         boolean elsewhere = life.status() == VpnStatus.FENCED || life.isServedElsewhere();
-        boolean clustered = owners.membership().isPresent();
-        boolean owned =
-                owners.owner(life.vpn()).filter(owner -> !owner.released()).isPresent();
-        set(
-                AlarmCode.VPN_STANDS_BY,
-                elsewhere && (!clustered || (owned && !owners.isOwnedByMember(life.vpn()))),
-                life.detail() + (clustered ? "; the owner is not in this node's cluster view" : ""));
+        boolean unrouted = owners.membership().isEmpty()
+                || owners.owner(life.vpn())
+                        .filter(owner -> owner.address().isEmpty())
+                        .isPresent();
+        set(AlarmCode.VPN_STANDS_BY, elsewhere && unrouted, life.detail());
     }
 
     private void database(@Nullable Tenure tenure) {

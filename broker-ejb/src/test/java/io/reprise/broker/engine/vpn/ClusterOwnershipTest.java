@@ -52,9 +52,6 @@ class ClusterOwnershipTest {
         awaitOwner(b, "second");
         assertThat(standbyAlarms(b)).isZero();
 
-        view.remove("a");
-        await().until(() -> standbyAlarms(b) == 1);
-
         a.close(Duration.ZERO);
         awaitOwner(b, VPN);
     }
