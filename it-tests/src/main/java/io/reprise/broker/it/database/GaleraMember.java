@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class GaleraMember {
     /** The failure detection that docs/galera.md recommends. */
     private static final String TIMEOUTS =
-            "evs.suspect_timeout=PT3S;evs.keepalive_period=PT0.5S;evs.inactive_check_period=PT0.25S";
+            "evs.suspect_timeout=PT3S;evs.install_timeout=PT4S;evs.keepalive_period=PT0.5S;evs.inactive_check_period=PT0.25S";
 
     private static final String POSITION = "Recovered position: ";
     private static final Duration SYNC_LIMIT = Duration.ofMinutes(2);

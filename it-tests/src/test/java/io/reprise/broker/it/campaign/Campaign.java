@@ -6,6 +6,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.Random;
 
 /**
@@ -86,7 +88,7 @@ public final class Campaign {
 
     /** Says what happens, for who watches a long run. */
     public static void say(String line) {
-        System.out.println("campaign: " + line);
+        System.out.println("campaign: " + LocalTime.now(ZoneId.systemDefault()).withNano(0) + " " + line);
     }
 
     /** One more row of the table of results. */

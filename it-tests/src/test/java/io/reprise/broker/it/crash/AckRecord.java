@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * What one publisher knows of its messages, a line each, written before the next one is sent. A line is with the operating
@@ -66,6 +67,14 @@ final class AckRecord implements AutoCloseable {
         } catch (IOException failure) {
             throw new java.io.UncheckedIOException(failure);
         }
+    }
+
+    /** Cheap enough to poll during a long run. */
+    static long acknowledgedCount(String publisher) throws IOException {
+        byte[] lines = Files.exists(path(publisher)) ? Files.readAllBytes(path(publisher)) : new byte[0];
+        return IntStream.range(0, lines.length / LINE_BYTES)
+                .filter(line -> lines[line * LINE_BYTES] == 'a')
+                .count();
     }
 
     /** What is known of a publisher's messages. */

@@ -5,7 +5,12 @@ import com.arjuna.ats.jta.resources.StartXAResource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -124,7 +129,31 @@ class CrashPoint implements XAResource {
         return false;
     }
 
-    private static void haltIf(boolean here) {
+    /** Returns the resource to enlist if the test has asked this node to suspend a transaction. */
+    static Optional<CrashPoint> forHold() {
+        return Stream.of(Moment.LAST_PREPARE, Moment.FIRST_COMMIT)
+                .map(CrashPoint::at)
+                .filter(point -> Files.exists(point.holdRequest()))
+                .findFirst();
+    }
+
+    private Path holdRequest() {
+        return LoadFolder.holdRequest(System.getProperty("jboss.node.name"), moment);
+    }
+
+    /** Concurrent transactions wait too. This resource has no name, so recovery could not finish one killed just after its commit. */
+    private void holdIfRequested() {
+        if (holdRequest().toFile().renameTo(LoadFolder.held().toFile()) || moment != Moment.MIDDLE_COMMIT) {
+            while (Files.exists(LoadFolder.held())) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+            }
+        }
+    }
+
+    private void haltIf(boolean here) {
+        if (here) {
+            holdIfRequested();
+        }
         try {
             if (here && Files.deleteIfExists(LoadFolder.armed())) {
                 Runtime.getRuntime().halt(HALTED);

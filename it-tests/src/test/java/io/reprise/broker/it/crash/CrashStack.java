@@ -23,10 +23,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.awaitility.Awaitility;
-import org.jboss.dmr.ModelNode;
 
 /**
  * Databases, server, broker and the load application, to be killed and started again. The application's rows are in a database
@@ -62,11 +61,12 @@ final class CrashStack implements AutoCloseable {
         EmbeddedMariaDb database = EmbeddedMariaDb.start(MariaDbSettings.temporary(FOLDER.resolve("database")));
         Path rows = FOLDER.resolve("application-database");
         EmbeddedMariaDb applicationDatabase = EmbeddedMariaDb.start(MariaDbSettings.temporary(rows));
-        WildFlyServer server = WildFlyServer.create(settings(database, applicationDatabase));
+        WildFlyServer server =
+                WildFlyServer.create(settings(FOLDER, applicationDatabase).withDatabase(database));
         CrashStack stack = new CrashStack(database, applicationDatabase, server);
         boolean started = false;
         try {
-            stack.execute(EffectTable.CREATE);
+            createEffectTable(applicationDatabase);
             server.start();
             server.management().deploy(BrokerEar.file());
             stack.client().awaitReady(LONG);
@@ -81,13 +81,13 @@ final class CrashStack implements AutoCloseable {
         }
     }
 
-    private static ServerSettings settings(EmbeddedMariaDb database, EmbeddedMariaDb applicationDatabase) {
-        return ServerSettings.in(FOLDER.resolve("server"))
+    /** The settings of a server for the load application, without the broker's database. */
+    static ServerSettings settings(Path folder, EmbeddedMariaDb applicationDatabase) {
+        return ServerSettings.in(folder.resolve("server"))
                 .withConfiguration(ServerConfiguration.reprise()
                         .with(datasource(applicationDatabase, "CrashXa", ApplicationDatasource.Kind.XA))
                         .with(datasource(applicationDatabase, "CrashLast", ApplicationDatasource.Kind.LAST_RESOURCE)))
                 .withJavaOptions(JavaProcess.serverOptions())
-                .withDatabase(database)
                 .withMdbPool(20)
                 .withRecoveryEvery(1)
                 // A branch without a decision is undone only when it was seen for so long; 20 s by default.
@@ -180,25 +180,31 @@ final class CrashStack implements AutoCloseable {
 
     private void nothingIsLeft() throws IOException, SQLException {
         assertThat(database.isRunning()).isTrue();
-        assertThat(figure(Work.QUEUE, "spooledMsgCount")).isZero();
-        assertThat(figure(Next.QUEUE, "spooledMsgCount")).isZero();
-        for (String queue : new String[] {Work.QUEUE, Next.QUEUE}) {
-            assertThat(figure(queue, "inDoubtMsgCount")).isZero();
-            assertThat(figure(queue, "reservedMsgCount")).isZero();
-        }
-        assertThat(client().preparedBranches()).isZero();
-        assertThat(count("XA RECOVER")).as("branches prepared in the database").isZero();
-        assertThat(PreparedFile.all()).as("branches of the crashing resource").isEmpty();
-        assertThat(DECISIONS.left()).as("decisions of the transaction manager").isEmpty();
+        assertSettled(client(), applicationDatabase, DECISIONS.left());
     }
 
-    private long figure(String queue, String name) {
-        ModelNode value = Objects.requireNonNull(client().statistics(queue).get(name), name);
-        return value.asLong();
+    /** The queues are empty, and no resource or transaction manager has an unfinished transaction. */
+    static void assertSettled(RepriseClient client, EmbeddedMariaDb applicationDatabase, List<Path> decisions)
+            throws IOException, SQLException {
+        for (String queue : List.of(Work.QUEUE, Next.QUEUE)) {
+            for (String counter : List.of("spooledMsgCount", "inDoubtMsgCount", "reservedMsgCount")) {
+                assertThat(client.statistic(queue, counter))
+                        .as("%s of %s", counter, queue)
+                        .isZero();
+            }
+        }
+        assertThat(client.preparedBranches())
+                .as("branches prepared in the broker")
+                .isZero();
+        assertThat(count(applicationDatabase, "XA RECOVER"))
+                .as("branches prepared in the database")
+                .isZero();
+        assertThat(PreparedFile.all()).as("branches of the crashing resource").isEmpty();
+        assertThat(decisions).as("decisions of the transaction manager").isEmpty();
     }
 
     /** Rows of an SQL query's answer. */
-    long count(String sql) throws SQLException {
+    private static long count(EmbeddedMariaDb applicationDatabase, String sql) throws SQLException {
         try (Connection connection = applicationDatabase.connect();
                 Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(sql)) {
@@ -210,10 +216,10 @@ final class CrashStack implements AutoCloseable {
         }
     }
 
-    private void execute(String sql) throws SQLException {
+    static void createEffectTable(EmbeddedMariaDb applicationDatabase) throws SQLException {
         try (Connection connection = applicationDatabase.connect();
                 Statement statement = connection.createStatement()) {
-            statement.execute(sql);
+            statement.execute(EffectTable.CREATE);
         }
     }
 

@@ -17,11 +17,15 @@ public class EffectTable {
                 number INT NOT NULL,
                 step VARCHAR(10) NOT NULL,
                 deliveries INT NOT NULL,
-                KEY (publisher)
+                node VARCHAR(255) NOT NULL,
+              written BIGINT NOT NULL,
+              KEY (node, step, written),
+              KEY (publisher)
             )
             """;
 
-    private static final String INSERT = "INSERT INTO effect (publisher, number, step, deliveries) VALUES (?, ?, ?, ?)";
+    private static final String INSERT =
+            "INSERT INTO effect (publisher, number, step, deliveries, node, written) VALUES (?, ?, ?, ?, ?, ?)";
 
     @Resource(lookup = "java:jboss/datasources/CrashXa")
     private DataSource twoPhase;
@@ -37,6 +41,8 @@ public class EffectTable {
             insert.setInt(2, message.number());
             insert.setString(3, step);
             insert.setInt(4, deliveries);
+            insert.setString(5, System.getProperty("jboss.node.name"));
+            insert.setLong(6, System.currentTimeMillis());
             insert.executeUpdate();
         } catch (SQLException failure) {
             throw new IllegalStateException(failure);

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Compares what was acknowledged to publishers with what is in the table, and adds it up. */
 final class Ledger {
@@ -22,9 +23,29 @@ final class Ledger {
     private long unknown;
     private long done;
     private long repeated;
+    private boolean lastResources = true;
 
     Ledger(EmbeddedMariaDb database) {
         this.database = database;
+    }
+
+    /** For a load that writes only through XA, where no repetition is allowed. */
+    static Ledger withoutLastResources(EmbeddedMariaDb database) {
+        Ledger ledger = new Ledger(database);
+        ledger.lastResources = false;
+        return ledger;
+    }
+
+    /** Each of the replayed messages, numbered from 1, was processed exactly once. */
+    void checkReplayed(int count) throws SQLException {
+        Map<Integer, Integer> times = rows(Replayed.TOPIC, Replayed.STEP);
+        assertThat(IntStream.rangeClosed(1, count).filter(number -> times.getOrDefault(number, 0) != 1))
+                .as("replayed messages that were missed or repeated")
+                .isEmpty();
+    }
+
+    private boolean mayRepeat(int number) {
+        return lastResources && number % LoadMessage.LAST_RESOURCE_EVERY == 0;
     }
 
     /**
@@ -69,7 +90,7 @@ final class Ledger {
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toCollection(TreeSet::new));
         repeated += twice.size();
-        twice.removeIf(number -> number % LoadMessage.LAST_RESOURCE_EVERY == 0);
+        twice.removeIf(this::mayRepeat);
         assertThat(twice).as("messages of %s that were done twice", publisher).isEmpty();
     }
 
@@ -91,7 +112,7 @@ final class Ledger {
         Set<Integer> twice = next.entrySet().stream()
                 .filter(entry -> entry.getValue() > 1)
                 .map(Map.Entry::getKey)
-                .filter(number -> number % LoadMessage.LAST_RESOURCE_EVERY != 0)
+                .filter(number -> !mayRepeat(number))
                 .collect(Collectors.toCollection(TreeSet::new));
         assertThat(twice)
                 .as("messages of %s that were sent on twice", publisher)
@@ -101,7 +122,7 @@ final class Ledger {
     /** For people. */
     String summary() {
         return acknowledged + " acknowledged, " + unknown + " of unknown outcome, " + done + " done, none missing, "
-                + repeated + " repeated by a last resource";
+                + repeated + (lastResources ? " repeated by a last resource" : " repeated");
     }
 
     private Map<Integer, Integer> rows(String publisher, String step) throws SQLException {

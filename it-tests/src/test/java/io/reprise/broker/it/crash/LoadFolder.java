@@ -19,6 +19,21 @@ final class LoadFolder {
         return path().resolve("armed");
     }
 
+    /** Asks a node to suspend one transaction at that moment. */
+    static Path holdRequest(String node, CrashPoint.Moment moment) {
+        return path().resolve("hold-" + node + "-" + moment);
+    }
+
+    /** Exists while a transaction is suspended. Deleting it lets the transaction continue. */
+    static Path held() {
+        return path().resolve("held");
+    }
+
+    /** Once this exists, the replay is consumed at full speed. */
+    static Path finishing() {
+        return path().resolve("finishing");
+    }
+
     /** What beans had in their hands. */
     static Path presented() {
         return path().resolve("presented");

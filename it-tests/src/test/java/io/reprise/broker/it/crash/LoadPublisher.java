@@ -6,8 +6,10 @@ import jakarta.inject.Inject;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSProducer;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.TextMessage;
+import jakarta.jms.Topic;
 import jakarta.transaction.NotSupportedException;
 import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
@@ -19,7 +21,11 @@ import java.util.Random;
 @ApplicationScoped
 public class LoadPublisher {
 
+    /** The system property with the pause after each message. It keeps a long run from outpacing the beans. */
+    static final String PAUSE_MILLIS = "crash.pauseMillis";
+
     private static final long REST_MILLIS = 20;
+    private static final int FILL_BYTES_PER_COMMIT = 100_000;
 
     @Resource(lookup = "java:/jms/RepriseConnectionFactory")
     private ConnectionFactory connections;
@@ -36,6 +42,7 @@ public class LoadPublisher {
                 int last = first + batch - 1;
                 if (sent(publisher, first, last, random, lastResources)) {
                     record.acknowledged(first, last);
+                    loadSwitch.awaitOff(batch * Long.getLong(PAUSE_MILLIS, 0));
                 } else {
                     record.unknown(first, last);
                     loadSwitch.awaitOff(REST_MILLIS);
@@ -63,6 +70,29 @@ public class LoadPublisher {
             }
         } catch (JMSException failure) {
             throw new IllegalStateException(failure);
+        }
+    }
+
+    /** Publishes messages numbered from 1, in large transactions. */
+    void fill(String topic, int count, int bodyBytes) {
+        String body = "x".repeat(bodyBytes);
+        int batch = FILL_BYTES_PER_COMMIT / bodyBytes;
+        try {
+            for (int first = 1; first <= count; first += batch) {
+                transaction.begin();
+                try (JMSContext context = connections.createContext()) {
+                    JMSProducer producer = context.createProducer();
+                    Topic destination = context.createTopic(topic);
+                    for (int number = first; number < first + batch && number <= count; number++) {
+                        producer.send(destination, new LoadMessage(topic, number, body, false).toMessage(context));
+                    }
+                }
+                transaction.commit();
+            }
+        } catch (Exception failure) {
+            throw new IllegalStateException("Cannot fill " + topic, failure);
+        } finally {
+            rollBackWhatIsLeft();
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.Random;
  * {@code POST /load/on}, {@code POST /load/off}; {@code POST /load/publish} publishes until it is off, or nobody is there
  * any more to answer; {@code POST /load/fixed} publishes so many.
  */
-@WebServlet({"/on", "/off", "/publish", "/fixed"})
+@WebServlet({"/on", "/off", "/publish", "/fixed", "/fill"})
 public class LoadServlet extends HttpServlet {
 
     private static final long serialVersionUID = 1L;
@@ -34,6 +34,11 @@ public class LoadServlet extends HttpServlet {
                         Integer.parseInt(request.getParameter("batch")),
                         new Random(Long.parseLong(request.getParameter("seed"))),
                         Boolean.parseBoolean(request.getParameter("lastResources")));
+            case "/fill" ->
+                publisher.fill(
+                        request.getParameter("topic"),
+                        Integer.parseInt(request.getParameter("count")),
+                        Integer.parseInt(request.getParameter("bytes")));
             default ->
                 publisher.publishFixed(
                         request.getParameter("publisher"),

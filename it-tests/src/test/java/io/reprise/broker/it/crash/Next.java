@@ -13,6 +13,7 @@ import jakarta.jms.MessageListener;
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),
             @ActivationConfigProperty(propertyName = "destination", propertyValue = Next.QUEUE),
             @ActivationConfigProperty(propertyName = "autoCreate", propertyValue = "true"),
+            @ActivationConfigProperty(propertyName = "accessType", propertyValue = "non-exclusive"),
             @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "" + Next.SESSIONS)
         })
 public class Next implements MessageListener {

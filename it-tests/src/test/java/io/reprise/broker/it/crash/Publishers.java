@@ -57,6 +57,13 @@ final class Publishers {
                 .call("fixed?publisher=" + publisher + "&count=" + count + "&crashAt=" + crashAt + "&moment=" + moment);
     }
 
+    /** Publishes numbered messages as fast as possible, and returns when all are stored. */
+    static void fill(URI server, String topic, int count, int bodyBytes) {
+        requireOk(new Publishers(server, topic)
+                .call("fill?topic=" + topic + "&count=" + count + "&bytes=" + bodyBytes)
+                .join());
+    }
+
     List<String> names() {
         List<String> names = new ArrayList<>();
         for (int i = 0; i < COUNT; i++) {
@@ -75,7 +82,7 @@ final class Publishers {
         long all = 0;
         for (String name : names()) {
             try {
-                all += AckRecord.read(name).acknowledged().size();
+                all += AckRecord.acknowledgedCount(name);
             } catch (IOException failure) {
                 throw new UncheckedIOException(failure);
             }

@@ -22,6 +22,7 @@ import java.nio.file.Files;
             @ActivationConfigProperty(propertyName = "destination", propertyValue = Work.QUEUE),
             @ActivationConfigProperty(propertyName = "subscriptions", propertyValue = "crash/work/>"),
             @ActivationConfigProperty(propertyName = "autoCreate", propertyValue = "true"),
+            @ActivationConfigProperty(propertyName = "accessType", propertyValue = "non-exclusive"),
             @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "" + Work.SESSIONS)
         })
 public class Work implements MessageListener {
@@ -50,6 +51,7 @@ public class Work implements MessageListener {
             }
             effects.add(work, STEP, message.getIntProperty("JMSXDeliveryCount"));
             if (work.isSentOn()) {
+                CrashPoint.forHold().ifPresent(this::enlist);
                 sendOn(work);
             }
         } catch (JMSException failure) {

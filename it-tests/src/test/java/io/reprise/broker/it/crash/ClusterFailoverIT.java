@@ -1,0 +1,51 @@
+package io.reprise.broker.it.crash;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.it.campaign.Campaign;
+import io.reprise.broker.it.cluster.ProtocolChecks;
+import io.reprise.broker.it.server.ClusterNode;
+import io.reprise.broker.it.suite.SuiteUsers;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The short form of {@link ClusterCampaignIT}. */
+@Tag("system")
+class ClusterFailoverIT {
+
+    @Test
+    void losesAndRepeatsNothingWhenTheOwnerIsKilledBetweenPrepareAndCommit() throws Exception {
+        try (ClusterStack stack = new ClusterStack("cluster-failover")) {
+            stack.start(1_000, 130);
+            new ProtocolChecks(stack.owner(), stack.other(stack.owner()), SuiteUsers.SUITE).run();
+            try (ClusterLoad load = new ClusterLoad(stack, new Random(Campaign.seed()))) {
+                load.awaitService(stack.nodes());
+                ClusterNode owner = stack.owner();
+                ClusterNode survivor = stack.other(owner);
+                stack.startReplay();
+                stack.holdTransaction(owner, CrashPoint.Moment.LAST_PREPARE);
+
+                owner.server().kill();
+
+                load.awaitService(List.of(survivor));
+                assertThat(stack.owner()).isSameAs(survivor);
+                assertThat(survivor.client().preparedBranches())
+                        .as("branches of the killed node")
+                        .isPositive();
+
+                load.stop(survivor);
+                stack.releaseTransaction();
+                owner.restart();
+                load.start(owner);
+                load.awaitService(List.of(owner));
+                Campaign.result(
+                        "cluster failover",
+                        1,
+                        "" + Campaign.seed(),
+                        stack.audit(load.finish()).summary());
+            }
+        }
+    }
+}
