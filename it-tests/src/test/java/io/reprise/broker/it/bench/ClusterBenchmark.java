@@ -77,7 +77,8 @@ final class ClusterBenchmark {
             cluster.start();
             Stream.of(BEAN.queue(), BenchRow.PUBLISH_QUEUE)
                     .forEach(queue -> cluster.node(0).client().createQueue(queue, Map.of()));
-            cluster.deploy(BenchArchive.of(Peer.REPRISE, BEAN));
+            // That class would require an application datasource.
+            cluster.deploy(BenchArchive.of(Peer.REPRISE, BEAN).deleteClass(InsertingBean.class));
             cluster.nodes().forEach(node -> onBean(node, "stop-delivery"));
             // The other node's load runs most of the owner's code as well.
             load(cluster.node(0), rows.get(0), COMPILATION.dividedBy(2));
