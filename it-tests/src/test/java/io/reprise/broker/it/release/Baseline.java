@@ -15,13 +15,19 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The compressed text files that record the release; read them with {@code zcat}. They are written by {@code
+ * The compressed text files that record each release; read them with {@code zcat}. They are written by {@code
  * it-tests/src/test/release/record.sh} from a build of the release, and never from the current code.
  */
 enum Baseline {
     DATABASE("database.sql.gz"),
     HTTP_API("http-api.txt.gz"),
     JAVA_API("java-api.txt.gz");
+
+    /** The commit that released schema V9. */
+    static final String V9 = "5bd5ee7";
+
+    /** The commit that released schema V12. */
+    static final String V12 = "c9bfaacf";
 
     private static final Path FOLDER = Path.of("src", "test", "release");
 
@@ -31,21 +37,23 @@ enum Baseline {
         this.fileName = fileName;
     }
 
-    /** Records the release whose classes are on the class path. The argument is its OpenAPI document. */
+    /** Records the release whose classes are on the class path. The arguments are its commit and its OpenAPI document. */
     public static void main(String[] args) throws IOException, SQLException {
-        HTTP_API.write(HttpApi.describe(new ObjectMapper().readTree(new File(args[0]))));
-        JAVA_API.write(JavaApi.describe());
-        DATABASE.write(SampleData.dump());
+        HTTP_API.write(args[0], HttpApi.describe(new ObjectMapper().readTree(new File(args[1]))));
+        JAVA_API.write(args[0], JavaApi.describe());
+        DATABASE.write(args[0], SampleData.dump());
     }
 
-    List<String> lines() throws IOException {
-        try (InputStream in = new GZIPInputStream(Files.newInputStream(FOLDER.resolve(fileName)))) {
+    List<String> lines(String release) throws IOException {
+        try (InputStream in =
+                new GZIPInputStream(Files.newInputStream(FOLDER.resolve(release).resolve(fileName)))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         }
     }
 
-    private void write(Collection<String> lines) throws IOException {
-        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(FOLDER.resolve(fileName)))) {
+    private void write(String release, Collection<String> lines) throws IOException {
+        try (OutputStream out = new GZIPOutputStream(
+                Files.newOutputStream(FOLDER.resolve(release).resolve(fileName)))) {
             out.write((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
         }
     }

@@ -16,6 +16,9 @@ import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.VpnAttributes;
+import io.reprise.broker.model.vpn.Redelivery;
+import io.reprise.broker.model.vpn.Replay;
+import io.reprise.broker.model.vpn.Routing;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
@@ -32,7 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lists the public signatures of the test kit, of {@link EmbeddedBroker} and of every Reprise type that they expose.
+ * Lists the public signatures of the test kit, the singletons, {@link EmbeddedBroker} and of every Reprise type that they expose.
  * Each line starts with the name of its type. Inherited members are included, so a member may move to a supertype.
  */
 final class JavaApi {
@@ -44,6 +47,9 @@ final class JavaApi {
     /** The entry points, and the types that callers need although no signature names them. */
     private static final List<Class<?>> ROOTS = List.of(
             EmbeddedBroker.class,
+            Routing.class,
+            Replay.class,
+            Redelivery.class,
             BrokerDatabase.class,
             BrokerEar.class,
             RepriseClient.class,

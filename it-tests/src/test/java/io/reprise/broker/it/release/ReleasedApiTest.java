@@ -9,9 +9,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Programs written against the release keep working: its APIs may grow, but nothing may disappear from them. */
+/** Programs written against a release keep working: its APIs may grow, but nothing may disappear from them. */
+@ParameterizedClass
+@ValueSource(strings = {Baseline.V9, Baseline.V12})
 class ReleasedApiTest {
+    private final String release;
+
+    ReleasedApiTest(String release) {
+        this.release = release;
+    }
+
     @Test
     void everyReleasedOperationAndFieldIsInTheOpenApiDocument() throws IOException {
         assertThat(missing(Baseline.HTTP_API, HttpApi.describe(openApi()))).isEmpty();
@@ -37,15 +47,15 @@ class ReleasedApiTest {
 
     @Test
     void noReleasedInterfaceHasANewAbstractMethod() throws IOException {
-        Set<String> released = Set.copyOf(Baseline.JAVA_API.lines());
+        Set<String> released = Set.copyOf(Baseline.JAVA_API.lines(release));
 
         assertThat(JavaApi.describe())
                 .filteredOn(line -> line.contains(JavaApi.MUST_IMPLEMENT) && !released.contains(line))
                 .noneMatch(line -> released.contains(line.substring(0, line.indexOf(' ')) + " extensible"));
     }
 
-    private static List<String> missing(Baseline baseline, Set<String> current) throws IOException {
-        List<String> released = baseline.lines();
+    private List<String> missing(Baseline baseline, Set<String> current) throws IOException {
+        List<String> released = baseline.lines(release);
         assertThat(released).isNotEmpty();
         return released.stream().filter(line -> !current.contains(line)).toList();
     }

@@ -1,6 +1,7 @@
 package io.reprise.broker.it.release;
 
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
+import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -32,39 +33,39 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The current broker opens a database that the release wrote with {@link SampleData}, and continues its work. */
+/** The current broker opens a database that a release wrote with {@link SampleData}, and continues its work. */
 @ParameterizedClass
 @ValueSource(strings = {Broker.DEFAULT_VPN, SampleData.SECOND_VPN})
-class ReleasedDataTest {
-    private static EmbeddedBroker broker;
+abstract class ReleasedDataTest {
+    private static @Nullable EmbeddedBroker broker;
 
-    private final MessageVpn vpn;
-    private final VpnAdministration administration;
+    final MessageVpn vpn;
+    final VpnAdministration administration;
 
     ReleasedDataTest(String vpnName) {
-        vpn = broker.broker().vpn(vpnName);
-        administration = broker.broker().administration(vpnName);
+        Broker opened = Objects.requireNonNull(broker).broker();
+        vpn = opened.vpn(vpnName);
+        administration = opened.administration(vpnName);
     }
 
-    @BeforeAll
-    static void openTheDump(@TempDir Path folder) throws IOException {
+    static void open(String release, Path folder) throws IOException {
         EmbeddedMariaDb server = SharedDatabase.server();
         String schema = SharedDatabase.newSchema();
-        DatabaseDump.load(server, schema, Files.write(folder.resolve("dump.sql"), Baseline.DATABASE.lines()));
+        DatabaseDump.load(server, schema, Files.write(folder.resolve("dump.sql"), Baseline.DATABASE.lines(release)));
         broker = EmbeddedBroker.start(server.jdbcUrl(schema), server.user(), server.password());
     }
 
     @AfterAll
     static void stop() {
-        broker.close();
+        Objects.requireNonNull(broker).close();
     }
 
     @Test
@@ -114,7 +115,10 @@ class ReleasedDataTest {
 
     @Test
     void commitsThePreparedBranch() {
-        assertThat(vpn.preparedBranches()).map(BranchId::of).containsExactly(SampleData.BRANCH);
+        assertThat(vpn.preparedBranches())
+                .map(BranchId::of)
+                .filteredOn(not(SampleData.HEURISTIC_BRANCH::equals))
+                .containsExactly(SampleData.BRANCH);
         assertThat(statistics("xa").inDoubtMsgCount()).isEqualTo(1);
 
         vpn.commitPrepared(SampleData.BRANCH).orThrow();

@@ -6,10 +6,13 @@ import io.reprise.broker.it.EmbeddedBroker;
 import io.reprise.broker.it.database.DatabaseDump;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.database.MariaDbSettings;
+import io.reprise.broker.model.consumer.DeliveryHandler;
+import io.reprise.broker.model.consumer.RemoteConnection;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.ReplayLogAttributes;
@@ -24,6 +27,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.session.SessionChange;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
@@ -39,13 +43,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.awaitility.Awaitility;
 
-/** Writes the database that {@link ReleasedDataTest} opens. It runs on the classes of the release. */
+/** Writes the database that {@link ReleasedDataTest} opens. It runs on the classes of the newest release. */
 final class SampleData {
     static final String SECOND_VPN = "second";
     static final BranchId BRANCH = new BranchId(7, new byte[] {1, 2, 3}, new byte[] {4});
+    static final BranchId HEURISTIC_BRANCH = new BranchId(7, new byte[] {5}, new byte[] {6});
+    static final String SESSION = "device";
     static final long DELIVERY_TIME_MILLIS =
             Instant.parse("2200-01-01T00:00:00Z").toEpochMilli();
 
@@ -128,6 +137,49 @@ final class SampleData {
         publish(message("prices/acme", "price in " + vpn.name()).retained(true));
         preparedBranch();
         runningReplay();
+        sessionRecord();
+        heuristicOutcome();
+        doubtedDelivery();
+    }
+
+    private void sessionRecord() {
+        vpn.commit(new WorkUnit().change(new SessionChange(SESSION, "key", new byte[] {1, 2})))
+                .orThrow();
+    }
+
+    private void heuristicOutcome() {
+        vpn.prepare(
+                        HEURISTIC_BRANCH,
+                        WorkUnit.publishing(message("unrouted", "rolled back").build()))
+                .orThrow();
+        administration.transactions().rollback(HEURISTIC_BRANCH);
+    }
+
+    private void doubtedDelivery() {
+        createQueue("doubted", DEFAULTS);
+        publish(message("doubted/1", "open on a lost connection"));
+        try (Flow flow = bind(vpn, "doubted")) {
+            RemoteConnection connection = vpn.openRemoteConnection(ForkJoinPool.commonPool());
+            nextRemote(connection, flow);
+            connection.lost();
+        }
+    }
+
+    static Delivery nextRemote(RemoteConnection connection, Flow flow) {
+        CompletableFuture<Delivery> sent = new CompletableFuture<>();
+        DeliveryHandler handler = new DeliveryHandler() {
+            @Override
+            public void onDelivery(Delivery delivery) {
+                sent.complete(delivery);
+            }
+
+            @Override
+            public void onEnd(FlowEnd end) {
+                sent.completeExceptionally(new IllegalStateException("The flow ended: " + end));
+            }
+        };
+        connection.attach(flow, handler).addCredit(1);
+        return sent.orTimeout(30, TimeUnit.SECONDS).join();
     }
 
     /** Recovery skips log entries only in whole index blocks, so this fills the first block. */

@@ -1,0 +1,50 @@
+package io.reprise.broker.it.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.model.consumer.RemoteConnection;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.TransactionState;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.ForkJoinPool;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SchemaV12DataTest extends ReleasedDataTest {
+    SchemaV12DataTest(String vpnName) {
+        super(vpnName);
+    }
+
+    @BeforeAll
+    static void openTheDump(@TempDir Path folder) throws IOException {
+        open(Baseline.V12, folder);
+    }
+
+    @Test
+    void keepsTheSessionRecord() {
+        assertThat(administration.sessionRecords().of(SampleData.SESSION))
+                .containsOnlyKeys("key")
+                .containsEntry("key", new byte[] {1, 2});
+    }
+
+    @Test
+    void keepsTheHeuristicOutcome() {
+        assertThat(administration.transactions().list())
+                .filteredOn(branch -> branch.state() == TransactionState.HEURISTICALLY_ROLLED_BACK)
+                .hasSize(1);
+        assertThat(vpn.commitPrepared(SampleData.HEURISTIC_BRANCH))
+                .extracting("code")
+                .isEqualTo(ErrorCode.XA_HEURISTIC_ROLLBACK);
+    }
+
+    @Test
+    void keepsTheDoubtAboutALostDelivery() {
+        try (Flow flow = SampleData.bind(vpn, "doubted");
+                RemoteConnection connection = vpn.openRemoteConnection(ForkJoinPool.commonPool())) {
+            assertThat(SampleData.nextRemote(connection, flow).doubted()).isTrue();
+        }
+    }
+}
