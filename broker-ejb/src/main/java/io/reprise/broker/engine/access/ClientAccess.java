@@ -5,7 +5,6 @@ import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.endpoint.VpnConfig;
 import io.reprise.broker.engine.object.ObjectDirectory;
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -110,9 +109,7 @@ public final class ClientAccess {
      * @throws BrokerException {@code ACCESS_DENIED}
      */
     public void requireSend(EndpointDirectory directory, TopicName topic) {
-        boolean temporary = TopicName.isTemporary(topic.text())
-                || topic.isQueueTopic() && EndpointName.isTemporary(topic.queueName());
-        if (temporary) {
+        if (topic.isTemporaryDestination()) {
             requireConnect(directory);
         } else {
             requirePublish(directory, topic);
@@ -131,7 +128,10 @@ public final class ClientAccess {
 
     /** @throws BrokerException {@code ACCESS_DENIED} unless the client may subscribe to the topic */
     public void requireRead(EndpointDirectory directory, TopicName topic) {
-        if (!connected(directory).subscribe().allows(topic)) {
+        AccessRules rules = connected(directory);
+        if (topic.text().startsWith(TopicName.RESERVED_PREFIX)) {
+            requireReserved(topic.text());
+        } else if (!rules.subscribe().allows(topic)) {
             throw denied(
                     "reading",
                     "topic '" + topic.text() + "'",
@@ -139,10 +139,12 @@ public final class ClientAccess {
         }
     }
 
-    /** @throws BrokerException {@code ACCESS_DENIED} unless all topics that the filter selects are allowed, or it is one temporary topic */
+    /** @throws BrokerException {@code ACCESS_DENIED} unless all topics that the filter selects are allowed */
     public void requireSubscribe(EndpointDirectory directory, TopicFilter filter) {
         AccessRules rules = connected(directory);
-        if (!isTemporary(filter) && !rules.subscribe().allowsAll(filter)) {
+        if (filter.text().startsWith(TopicName.RESERVED_PREFIX)) {
+            requireReserved(filter.text());
+        } else if (!rules.subscribe().allowsAll(filter)) {
             throw denied(
                     "subscribing",
                     "topic filter '" + filter.text() + "'",
@@ -150,9 +152,22 @@ public final class ClientAccess {
         }
     }
 
-    /** One topic that its connection alone knows, until it tells; several of them would be others'. */
-    private static boolean isTemporary(TopicFilter filter) {
-        return TopicName.isTemporary(filter.text()) && filter.text().chars().noneMatch(c -> c == '*' || c == '>');
+    /** Reserved topics carry what is sent to queues, so reading them would bypass endpoint permissions. No ACL profile allows it. */
+    private void requireReserved(String text) {
+        if (!client.administrator() && !TemporaryTopicNames.belongsTo(text, client.username())) {
+            throw denied(
+                    "subscribing",
+                    "reserved topic '" + text + "'",
+                    "the client's own temporary topics; only an administrator may read others under "
+                            + TopicName.RESERVED_PREFIX);
+        }
+    }
+
+    /** @throws BrokerException {@code ACCESS_DENIED} unless the client may consume from the queue or send to it */
+    public void requireDeadLetterTarget(EndpointDirectory directory, EndpointConfig queue) {
+        if (!owns(directory, queue) && !queue.settings().permission().includes(Permission.CONSUME)) {
+            requirePublish(directory, TopicName.queueTopic(queue.name()));
+        }
     }
 
     /** @throws BrokerException {@code ACCESS_DENIED} unless the client owns the endpoint, or may do that with others' */

@@ -16,7 +16,9 @@ public final class LogFilter {
 
     /** Whether a message published to this topic now is put into the log, if there is room [spec 2.1]. */
     public boolean takes(ReplayLogConfig log, TopicName topic) {
+        // Any client may send to a temporary destination, which cannot be replayed anyway.
         return log.settings().ingressEnabled()
+                && !topic.isTemporaryDestination()
                 && (!log.settings().topicFilterEnabled()
                         || !table(log).match(topic).isEmpty());
     }

@@ -36,14 +36,23 @@ public record CallScope(FeatureHost host, Caller caller, LocalVpn vpn, ClientAcc
         return vpn.clients().client(clientName, username());
     }
 
-    /** Returns an endpoint on which the caller has the permission; throws {@code NOT_FOUND} or {@code ACCESS_DENIED}. */
+    /**
+     * Returns an endpoint on which the caller has the permission; throws {@code NOT_FOUND} or {@code ACCESS_DENIED}. A topic endpoint
+     * or a session's queue is a subscription, so it also needs the right to subscribe to its topics.
+     */
     public EndpointConfig require(EndpointKind kind, String name, Permission wanted) {
+        EndpointConfig endpoint = requireWithoutReading(kind, name, wanted);
+        if (kind == EndpointKind.TOPIC_ENDPOINT || endpoint.belongsToSession()) {
+            requireSubscribe(endpoint.subscriptions());
+        }
+        return endpoint;
+    }
+
+    /** Checks only the permission, so that a client can still remove a subscription whose topics it may no longer read. */
+    public EndpointConfig requireWithoutReading(EndpointKind kind, String name, Permission wanted) {
         VpnCore core = core();
         EndpointConfig endpoint = core.endpoint(kind, name);
         access.requirePermission(core.directory(), endpoint, wanted);
-        if (endpoint.belongsToSession()) {
-            requireSubscribe(endpoint.subscriptions());
-        }
         return endpoint;
     }
 

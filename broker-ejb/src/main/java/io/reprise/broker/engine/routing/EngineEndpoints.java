@@ -46,6 +46,7 @@ public class EngineEndpoints implements VpnEndpoints {
         EndpointSettings owned =
                 scope.caller().client() == null ? settings : settings.with(EndpointAttributes.OWNER, scope.username());
         EndpointSteps.requireValid(kind, name, owned);
+        requireDeadLetterTarget(owned);
         return committed(steps -> steps.create(kind, name, owned, subscriptions));
     }
 
@@ -57,7 +58,18 @@ public class EngineEndpoints implements VpnEndpoints {
             scope.access().requireOwner(scope.directory(), current);
         }
         EndpointSteps.requireValid(kind, name, settings);
+        if (!settings.deadMsgQueue().equals(current.settings().deadMsgQueue())) {
+            requireDeadLetterTarget(settings);
+        }
         return committed(steps -> steps.change(kind, name, settings, expectedVersion));
+    }
+
+    /** Dead letters must not be a way into another user's queue. */
+    private void requireDeadLetterTarget(EndpointSettings settings) {
+        settings.deadMsgQueue()
+                .filter(name -> !name.equals(EndpointName.DEAD_MESSAGE_QUEUE))
+                .map(name -> scope.directory().byName(EndpointKind.QUEUE, name.text()))
+                .ifPresent(queue -> scope.access().requireDeadLetterTarget(scope.directory(), queue));
     }
 
     /** By that and its topic a topic endpoint is another subscription. */
@@ -69,7 +81,8 @@ public class EngineEndpoints implements VpnEndpoints {
 
     @Override
     public void deleteEndpoint(EndpointKind kind, String name, long expectedVersion) {
-        requireDurable(kind, name, Permission.DELETE, "deleting");
+        scope.requireWithoutReading(kind, name, Permission.DELETE);
+        refuseTemporary(kind, name, "deleting");
         commit(steps -> steps.delete(kind, name, expectedVersion));
     }
 
@@ -126,7 +139,7 @@ public class EngineEndpoints implements VpnEndpoints {
     @Override
     public EndpointStatistics endpointStatistics(EndpointKind kind, String name) {
         VpnCore core = scope.core();
-        EndpointConfig endpoint = scope.require(kind, name, Permission.READ_ONLY);
+        EndpointConfig endpoint = scope.requireWithoutReading(kind, name, Permission.READ_ONLY);
         EndpointDispatch dispatch = core.dispatchOf(endpoint);
         return core.dispatch().betweenEntries(() -> statistics(dispatch));
     }

@@ -63,6 +63,7 @@ final class EngineLive implements LiveSubjects {
     @Override
     public void publish(Message direct) {
         scope.access().requireSend(scope.directory(), direct.topic());
+        TemporaryTopics.requireExists(scope, direct.topic());
         scope.epoch().live().publish(direct, client);
     }
 

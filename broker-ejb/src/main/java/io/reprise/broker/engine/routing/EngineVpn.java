@@ -126,6 +126,9 @@ public final class EngineVpn implements MessageVpn {
     }
 
     private PublishRight authorize(WorkUnit unit, EndpointDirectory directory) {
+        for (Message message : unit.publishes()) {
+            TemporaryTopics.requireExists(scope, message.topic());
+        }
         if (unit.publishes().isEmpty() || scope.caller().client() == null) {
             return PublishRight.UNBOUND;
         }
@@ -243,6 +246,7 @@ public final class EngineVpn implements MessageVpn {
 
     @Override
     public Message requirePublish(Message message) {
+        TemporaryTopics.requireExists(scope, message.topic());
         if (scope.caller().client() == null) {
             return message;
         }

@@ -40,6 +40,8 @@ import java.util.function.Consumer;
 public final class TemporaryEndpoints implements Duty {
     private static final System.Logger LOG = SafeLogger.of(TemporaryEndpoints.class);
 
+    final TemporaryTopics topics = new TemporaryTopics();
+
     private final VpnCore core;
     /** By endpoint id; the committer's thread only. */
     private final Map<Long, Set<Owner>> owners = new HashMap<>();
@@ -79,13 +81,16 @@ public final class TemporaryEndpoints implements Duty {
      * @throws BrokerException as {@link io.reprise.broker.model.vpn.MessageVpn#createTemporary}
      */
     TemporaryEndpoint create(TemporaryRequest request, String username) {
+        if (request instanceof TemporaryRequest.Topic) {
+            return topics.create(username);
+        }
         Owner owner = new Owner(request.kind(), name(request));
         EndpointSettings owned = settings(request).with(EndpointAttributes.OWNER, username);
         EndpointSettings settings = request.standard() ? owned.withStandardDelivery() : owned;
         EndpointSteps.requireSelector(settings);
-        List<TopicFilter> topics = topics(request);
+        List<TopicFilter> filters = topics(request);
         try {
-            core.configure(state -> arrival(state, owner, settings, topics))
+            core.configure(state -> arrival(state, owner, settings, filters))
                     .await()
                     .orThrow();
         } catch (BrokerException e) {
@@ -94,6 +99,7 @@ public final class TemporaryEndpoints implements Duty {
             }
             throw e;
         }
+        owner.releaseTopic = topics.holdOwn(filters, username);
         return owner;
     }
 
@@ -114,7 +120,7 @@ public final class TemporaryEndpoints implements Duty {
     }
 
     static List<TopicFilter> topics(TemporaryRequest request) {
-        if (request instanceof Queue) {
+        if (request instanceof Queue || request instanceof TemporaryRequest.Topic) {
             return List.of();
         }
         return List.of(request instanceof Subscription own ? own.topic() : ((SharedSubscription) request).topic());
@@ -184,6 +190,7 @@ public final class TemporaryEndpoints implements Duty {
         private final EndpointKind kind;
         private final String name;
         private final AtomicBoolean closed = new AtomicBoolean();
+        private volatile Runnable releaseTopic = () -> {};
 
         Owner(EndpointKind kind, String name) {
             this.kind = kind;
@@ -205,6 +212,7 @@ public final class TemporaryEndpoints implements Duty {
             if (!closed.compareAndSet(false, true)) {
                 return;
             }
+            releaseTopic.run();
             try {
                 leave(this);
             } catch (BrokerException e) {

@@ -283,10 +283,7 @@ class AccessAttackTest {
 
         assertThat(flow.endReason()).contains("'u'", "a/>");
         assertDenied(() -> acl.as("u").bind(request));
-        // What an administrator has set up may be consumed by who has the endpoint.
-        acl.as("u")
-                .bind(new BindRequest(EndpointKind.TOPIC_ENDPOINT, "s", "client"))
-                .close();
+        assertDenied(() -> acl.as("u").bind(new BindRequest(EndpointKind.TOPIC_ENDPOINT, "s", "client")));
     }
 
     // ---- the right is taken away while something is held ----

@@ -12,6 +12,14 @@ public sealed interface TemporaryRequest {
         return false;
     }
 
+    /** A topic to which only its creator may subscribe. It stores nothing, and {@link TemporaryEndpoint#name} is the topic. */
+    record Topic() implements TemporaryRequest {
+        @Override
+        public EndpointKind kind() {
+            return EndpointKind.TOPIC_ENDPOINT;
+        }
+    }
+
     /** A queue of its own. */
     record Queue() implements TemporaryRequest {
         @Override

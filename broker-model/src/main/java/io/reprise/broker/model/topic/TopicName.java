@@ -14,6 +14,7 @@ public record TopicName(String text) implements Comparable<TopicName> {
 
     private static final String TEMPORARY_PREFIX = "#P2P/TOP/";
 
+    private static final String TEMPORARY_QUEUE_PREFIX = QUEUE_PREFIX + "#TEMP/";
     private static final int MAX_QUEUE_NAME_CHARACTERS = 200;
 
     public TopicName {
@@ -42,6 +43,11 @@ public record TopicName(String text) implements Comparable<TopicName> {
     /** Whether a topic of that name is temporary. */
     public static boolean isTemporary(String text) {
         return text.startsWith(TEMPORARY_PREFIX);
+    }
+
+    /** Returns whether this is a temporary topic or addresses a temporary queue. */
+    public boolean isTemporaryDestination() {
+        return isTemporary(text) || text.startsWith(TEMPORARY_QUEUE_PREFIX);
     }
 
     public boolean isQueueTopic() {

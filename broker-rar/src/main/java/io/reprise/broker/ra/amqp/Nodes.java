@@ -71,15 +71,13 @@ final class Nodes {
     }
 
     Address createTemporary(boolean queue) {
-        if (!queue) {
-            String name = TopicName.ofTemporary(UUID.randomUUID().toString()).text();
-            temporaryDeletions.put(name, () -> {});
-            return new Address(false, name);
+        if (queue) {
+            context.requireEndpointAllowance(client);
         }
-        context.requireEndpointAllowance(client);
-        TemporaryEndpoint endpoint = context.broker().routing().createTemporary(caller, new TemporaryRequest.Queue());
+        TemporaryRequest request = queue ? new TemporaryRequest.Queue() : new TemporaryRequest.Topic();
+        TemporaryEndpoint endpoint = context.broker().routing().createTemporary(caller, request);
         temporaryDeletions.put(endpoint.name(), endpoint::close);
-        return new Address(true, endpoint.name());
+        return new Address(queue, endpoint.name());
     }
 
     void deleteTemporary(Address address) {
@@ -106,7 +104,6 @@ final class Nodes {
         if (address.queue()) {
             return new ConsumerRequest(ConsumerRequest.Kind.QUEUE, destination, "", selector, containerId, false);
         }
-        requireUnreserved(destination.name());
         if (Termini.isNoLocal(source)) {
             selector = ConsumerRequest.narrowed(
                     vpn, selector, "JMS_Reprise_Origin IS NULL OR JMS_Reprise_Origin <> '" + origin + "'");
@@ -162,17 +159,6 @@ final class Nodes {
     private String subscriptionEndpoint(String linkName, Symbol @Nullable [] capabilities) {
         return SubscriptionEndpoint.nameOf(
                 Termini.has(capabilities, Termini.GLOBAL) ? null : containerId, linkName.split("\\|", 2)[0]);
-    }
-
-    /** A subscription under the reserved prefix would copy messages sent to queues, bypassing their permissions. */
-    private void requireUnreserved(String filter) {
-        if (filter.startsWith(TopicName.RESERVED_PREFIX)
-                && !temporaryDeletions.containsKey(filter)
-                && !client.identity().administrator()) {
-            throw new BrokerException(
-                    ErrorCode.ACCESS_DENIED,
-                    "Only an administrator may subscribe to topics that start with " + TopicName.RESERVED_PREFIX);
-        }
     }
 
     private void requireOwn(Address address) {

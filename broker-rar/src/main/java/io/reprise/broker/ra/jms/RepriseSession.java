@@ -94,7 +94,7 @@ class RepriseSession extends SendingSession {
     public TemporaryTopic createTemporaryTopic() throws JMSException {
         checkClosed();
         domain.requireTopics();
-        return temporaries.createTopic();
+        return temporaries.createTopic(provider.binding());
     }
 
     @Override

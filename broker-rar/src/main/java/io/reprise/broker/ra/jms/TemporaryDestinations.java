@@ -13,36 +13,36 @@ import jakarta.jms.JMSException;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.qpid.jms.JmsDestination;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The temporary queues and topics of one connection, as the application sees it [JMS 3.1 §6.2.2]. In a container that connection may
- * use several pooled connections during its life. A queue is a temporary endpoint; a topic is only a unique name. Holds no reference to
+ * use several pooled connections during its life. A queue is a temporary endpoint; a topic is a name that the engine registers. Holds no reference to
  * a connection, session or consumer, so a {@link LeakDetector} can release it. Thread-safe.
  */
 public final class TemporaryDestinations {
     private final Map<String, Owned> byName = new ConcurrentHashMap<>();
 
-    private record Owned(@Nullable TemporaryEndpoint endpoint, AtomicInteger consumers) {}
+    private record Owned(TemporaryEndpoint endpoint, AtomicInteger consumers) {}
 
     TemporaryQueue createQueue(ConsumerBinding binding) throws JMSException {
+        return new RepriseTemporaryQueue(create(binding, new TemporaryRequest.Queue()), this);
+    }
+
+    TemporaryTopic createTopic(ConsumerBinding binding) throws JMSException {
+        return new RepriseTemporaryTopic(create(binding, new TemporaryRequest.Topic()), this);
+    }
+
+    private String create(ConsumerBinding binding, TemporaryRequest request) throws JMSException {
         try {
-            TemporaryEndpoint queue = binding.createTemporary(new TemporaryRequest.Queue());
-            byName.put(queue.name(), new Owned(queue, new AtomicInteger()));
-            return new RepriseTemporaryQueue(queue.name(), this);
+            TemporaryEndpoint created = binding.createTemporary(request);
+            byName.put(created.name(), new Owned(created, new AtomicInteger()));
+            return created.name();
         } catch (BrokerException e) {
             throw JmsErrors.of(e);
         }
-    }
-
-    TemporaryTopic createTopic() {
-        String name = TopicName.ofTemporary(UUID.randomUUID().toString()).text();
-        byName.put(name, new Owned(null, new AtomicInteger()));
-        return new RepriseTemporaryTopic(name, this);
     }
 
     /** Refuses a temporary destination that was deleted or belongs to another connection. */
@@ -86,7 +86,7 @@ public final class TemporaryDestinations {
 
     private void remove(String name) {
         Owned owned = byName.remove(name);
-        if (owned != null && owned.endpoint() != null) {
+        if (owned != null) {
             owned.endpoint().close();
         }
     }

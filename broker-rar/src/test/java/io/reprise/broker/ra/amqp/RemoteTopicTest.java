@@ -131,7 +131,7 @@ class RemoteTopicTest extends AmqpFixture {
         JmsTopic reserved = new JmsTopic(filter);
 
         assertThatThrownBy(() -> context.createConsumer(reserved)).isInstanceOf(JMSSecurityRuntimeException.class);
-        assertThatThrownBy(() -> context.createDurableConsumer(reserved, "copy"))
+        assertThatThrownBy(() -> context.createDurableConsumer(new JmsTopic(filter.split("\\?", 2)[0]), "copy"))
                 .isInstanceOf(JMSSecurityRuntimeException.class);
     }
 
