@@ -8,6 +8,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongPredicate;
 
 /**
  * What an endpoint's dispatch is told of the log: each change of what is on the endpoint, after its entry is on disk, by the committer;
@@ -164,11 +165,12 @@ final class CommittedFeed {
      * A replay put copies on the endpoint.
      *
      * @param expirationMillis when each expires, milliseconds of the epoch; 0 = never
+     * @param waits whether a copy is withheld until {@link #delayed} has given its time
      */
-    void fed(int[] lanes, long[] msgIds, long[] expirationMillis) {
+    void fed(int[] lanes, long[] msgIds, long[] expirationMillis, LongPredicate waits) {
         monitor.changeForAll(() -> {
             for (int i = 0; i < msgIds.length; i++) {
-                monitor.places().copied(lanes[i], msgIds[i], expirationMillis[i]);
+                monitor.places().copied(lanes[i], msgIds[i], expirationMillis[i], waits.test(msgIds[i]));
             }
         });
     }

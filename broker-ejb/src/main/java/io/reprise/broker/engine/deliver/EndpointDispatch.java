@@ -111,8 +111,18 @@ public final class EndpointDispatch {
         }
     }
 
-    /** More flows have room for more. */
-    private void replayMayGoOn() {
+    /** Whether a session could take a message and none is available to it. */
+    public boolean hasStarvedConsumer() {
+        synchronized (monitor) {
+            return monitor.flows().all().stream()
+                    .flatMap(flow -> flow.sessions().stream())
+                    .anyMatch(session ->
+                            monitor.mayTake(session) && !monitor.places().hasAnyFor(session));
+        }
+    }
+
+    /** Wakes a running replay, because a consumer may have room and nothing to take. */
+    void replayMayGoOn() {
         if (backlogs().holdsBack()) {
             context().replays().step(config().id());
         }

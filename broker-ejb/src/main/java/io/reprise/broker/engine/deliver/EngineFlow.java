@@ -132,6 +132,10 @@ public abstract class EngineFlow implements Flow, Revocable {
         return closed;
     }
 
+    List<EngineSession> sessions() {
+        return sessions;
+    }
+
     void forget(EngineSession session) {
         sessions.remove(session);
     }

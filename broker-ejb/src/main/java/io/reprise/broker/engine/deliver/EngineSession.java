@@ -156,6 +156,7 @@ final class EngineSession implements DeliverySession {
             }
             long msgId = claim(timedOut);
             if (msgId == NOTHING) {
+                dispatch.replayMayGoOn();
                 return null;
             }
             EngineDelivery delivery = take(msgId);
@@ -332,7 +333,9 @@ final class EngineSession implements DeliverySession {
     @Override
     public void whenAvailable(Runnable runnable) {
         wakeUp.set(runnable);
-        if (!handOver.waits(this)) {
+        if (handOver.waits(this)) {
+            dispatch.replayMayGoOn();
+        } else {
             runWakeUp();
         }
     }

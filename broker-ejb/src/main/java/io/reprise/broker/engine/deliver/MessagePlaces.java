@@ -59,11 +59,11 @@ final class MessagePlaces {
     }
 
     /** @param expirationMillis when it expires here, milliseconds of the epoch; 0 = never */
-    void copied(int lane, long msgId, long expirationMillis) {
+    void copied(int lane, long msgId, long expirationMillis, boolean waits) {
         if (expirationMillis != 0) {
             expirations.put(msgId, expirationMillis);
         }
-        placed(lane, msgId, false);
+        placed(lane, msgId, waits);
     }
 
     long expirationMillis(long copyMsgId) {

@@ -275,18 +275,23 @@ public final class VpnDispatch {
         }
         for (Effect effect : head.effects()) {
             committed(effect);
-            replayed(effect, state);
+            replayed(effect, state, waits);
         }
     }
 
     /** A step of a replay is in the log. */
-    private void replayed(Effect effect, VpnState state) {
+    private void replayed(Effect effect, VpnState state, Set<FirstWait> waits) {
         if (effect instanceof ReplayStarted started) {
             restart(started.endpointId(), state);
         } else if (effect instanceof Fed fed) {
             EndpointDispatch dispatch = generation(fed.endpointId(), fed.generation());
             if (dispatch != null) {
-                dispatch.feed().fed(fed.lanes(), fed.msgIds(), fed.expirationMillis());
+                dispatch.feed()
+                        .fed(
+                                fed.lanes(),
+                                fed.msgIds(),
+                                fed.expirationMillis(),
+                                msgId -> waits.contains(new FirstWait(fed.endpointId(), msgId)));
                 context.replays().step(fed.endpointId());
             }
         } else if (effect instanceof ReplayJoined joined) {
@@ -320,9 +325,6 @@ public final class VpnDispatch {
     private record FirstWait(long endpointId, long msgId) {}
 
     private static Set<FirstWait> firstWaits(EntryHead head) {
-        if (head.messages().isEmpty()) {
-            return Set.of();
-        }
         Set<FirstWait> waits = new HashSet<>(0);
         for (Effect effect : head.effects()) {
             if (effect instanceof Delayed delayed && delayed.untilMillis() != 0) {
@@ -339,6 +341,7 @@ public final class VpnDispatch {
             EndpointDispatch dispatch = generation(counted.endpointId(), counted.generation());
             if (dispatch != null) {
                 dispatch.feed().counted(counted.msgId(), counted.attempts(), counted.delayedUntilMillis());
+                dispatch.replayMayGoOn();
             }
         } else if (effect instanceof Presented presented) {
             EndpointDispatch dispatch = generation(presented.endpointId(), presented.generation());
@@ -360,6 +363,7 @@ public final class VpnDispatch {
                 EndpointDispatch dispatch = generation(ack.endpointId(), ack.generation());
                 if (dispatch != null) {
                     dispatch.feed().prepared(ack.msgId());
+                    dispatch.replayMayGoOn();
                 }
             }
         }

@@ -8,6 +8,7 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.Effect.Delayed;
 import io.reprise.broker.engine.log.Effect.Fed;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
@@ -125,7 +126,11 @@ final class ReplayDecider {
 
     /** Proposes the next copies; the outcome says how many were placed. */
     PendingOutcome feed(ReplayFeed feed) {
-        return core.decide(COPY_BYTES * feed.messages().size(), (operation, draft) -> feed(feed, operation, draft));
+        long delayed = feed.messages().stream()
+                .filter(message -> message.deliveryTimeMillis() != 0)
+                .count();
+        int entryBytes = COPY_BYTES * feed.messages().size() + (int) Draft.delayBytes(delayed);
+        return core.decide(entryBytes, (operation, draft) -> feed(feed, operation, draft));
     }
 
     private boolean feed(ReplayFeed feed, Operation operation, Draft draft) {
@@ -185,6 +190,7 @@ final class ReplayDecider {
         }
         if (cursorMsgId > replay.cursorMsgId() || copies.count() > 0 || isDone) {
             draft.feed(copies.fed(on.id(), replay.generation(), cursorMsgId));
+            copies.delay(replay.generation());
             draft.replay(on.id());
         }
         if (isDone) {
@@ -236,7 +242,7 @@ final class ReplayDecider {
     }
 
     /** A message of the log on the endpoint once more. */
-    private record Copy(long msgId, Placement placement, int sizeBytes) {}
+    private record Copy(long msgId, Placement placement, int sizeBytes, long deliveryTimeMillis) {}
 
     /** What of a feed has a place. */
     private static final class Copies {
@@ -264,7 +270,8 @@ final class ReplayDecider {
             rejected = message.sizeBytes() > settings.maxMsgSizeBytes() || message.sizeBytes() > quota;
             complete = !rejected && on.sizeBytes() + draft.added(on.id()).bytes + bytes + message.sizeBytes() <= quota;
             if (complete) {
-                copies.add(new Copy(message.msgId(), placement(message), message.sizeBytes()));
+                copies.add(new Copy(
+                        message.msgId(), placement(message), message.sizeBytes(), message.deliveryTimeMillis()));
                 bytes += message.sizeBytes();
             }
             return complete;
@@ -292,6 +299,15 @@ final class ReplayDecider {
         void keepLast(int count) {
             copies.subList(0, Math.max(0, copies.size() - count)).clear();
             bytes = copies.stream().mapToLong(Copy::sizeBytes).sum();
+        }
+
+        /** A copy waits for its sender's delivery time. */
+        void delay(int generation) {
+            for (Copy copy : copies) {
+                if (copy.deliveryTimeMillis() > draft.nowMillis()) {
+                    draft.effect(new Delayed(on.id(), generation, copy.msgId(), copy.deliveryTimeMillis()));
+                }
+            }
         }
 
         Fed fed(long endpointId, int generation, long cursorMsgId) {

@@ -1,17 +1,17 @@
 package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.DispatchFigures;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
-import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.LoggedIndex.LoggedEntry;
+import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.replay.ReplayFailure;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.topic.TopicFilter;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,10 +23,12 @@ import java.util.Optional;
  */
 final class ReplayFeeder {
 
-    /** So many copies are on an endpoint without a consumer at most. */
-    private static final int MOST_WITHOUT_CONSUMER = 1_000;
+    /** How long a replay may be blocked before it raises an alarm. */
+    private static final Duration BLOCKED = Duration.ofSeconds(10);
 
-    private static final int MOST_A_FLOW = 100_000;
+    /** The same while it waits for consumers, which may only be slow. */
+    private static final Duration SLOW = Duration.ofSeconds(60);
+
     /** After so many pages without a match what was looked at is noted, so that a restart need not do it again. */
     private static final int PAGES_A_FEED = 64;
 
@@ -35,6 +37,15 @@ final class ReplayFeeder {
     private final InstantSource clock;
     private final long endpointId;
 
+    private Standing last = Standing.NONE;
+    private ReplayPace pace = new ReplayPace(EndpointReplay.NONE);
+    private long progressMillis;
+
+    /** The size of the next message if the quota had no room for it, and otherwise 0. */
+    private int refusedBytes;
+
+    private long timerMillis;
+
     ReplayFeeder(VpnCore core, LogReader log, InstantSource clock, long endpointId) {
         this.core = core;
         this.log = log;
@@ -42,82 +53,114 @@ final class ReplayFeeder {
         this.endpointId = endpointId;
     }
 
-    /** How the replay stands. */
-    private record Standing(EndpointReplay replay, long copies) {}
+    /** The replay and its endpoint between two entries. */
+    private record Standing(EndpointReplay replay, long copies, long sizeBytes) {
+        static final Standing NONE = new Standing(EndpointReplay.NONE, 0, 0);
+    }
 
     /** What one look at the log found. */
     private record Found(List<MessageSlot> messages, long throughMsgId, List<LoggedEntry> lost) {}
 
     /**
-     * Goes on as far as it can now.
+     * Advances the replay as far as it can now.
      *
-     * @return after how many milliseconds it can go on though nobody wakes it; 0 if somebody will
+     * @param wake runs this feeder again; it is called when the rate allows the next copy
      */
-    long run() {
-        while (true) {
-            Standing standing = standing();
-            EndpointReplay replay = standing.replay();
-            if (replay.state() == ReplayState.PENDING_COMPLETE && standing.copies() == 0) {
-                new ReplayDecider(core)
-                        .end(endpointId, replay.generation(), ReplayFailure.NONE)
-                        .await();
-                return 0;
+    void run(Runnable wake) {
+        try {
+            while (step(wake)) {
+                core.replays().advanced(endpointId);
             }
-            if (!replay.state().holdsBack()) {
-                return 0;
-            }
-            int room = room(standing.copies());
-            long paceMillis = paceMillis(replay);
-            if (room == 0 || paceMillis > 0) {
-                return room == 0 ? 0 : paceMillis;
-            }
-            if (!feed(replay, Math.min(room, paced(replay)))) {
-                return 0;
-            }
+        } catch (RuntimeException e) {
+            stall("reading or writing the log fails: " + e.getMessage(), BLOCKED);
+            throw e;
         }
+    }
+
+    private boolean step(Runnable wake) {
+        EndpointDispatch dispatch = core.dispatch().endpoint(endpointId);
+        // Read before the copies are counted, so that an acknowledgement in between cannot look like a full window that
+        // is of no use.
+        boolean starved = dispatch != null && dispatch.hasStarvedConsumer();
+        Standing standing = standing();
+        EndpointReplay replay = standing.replay();
+        if (replay.state() == ReplayState.PENDING_COMPLETE && standing.copies() == 0) {
+            new ReplayDecider(core)
+                    .end(endpointId, replay.generation(), ReplayFailure.NONE)
+                    .await();
+        }
+        if (dispatch == null || !replay.state().holdsBack()) {
+            core.replays().advanced(endpointId);
+            return false;
+        }
+        ReplayWindow window =
+                new ReplayWindow(dispatch.config().settings(), dispatch.figures(), standing.copies(), starved);
+        int room = window.room(pace.maxReady());
+        if (room == 0 || waitsForQuota(window.settings(), standing)) {
+            stall(window, room > 0);
+            return false;
+        }
+        int due = pace.available(clock.millis());
+        if (due <= 0) {
+            core.replays().advanced(endpointId);
+            setTimer(wake);
+            return false;
+        }
+        return feed(replay, look(replay, Math.min(room, due), freeBytes(window.settings(), standing)));
     }
 
     private Standing standing() {
-        return core.atBoundary(state -> Optional.ofNullable(state.endpoint(endpointId))
-                .map((EndpointState on) -> new Standing(on.replay(), on.replayedMessages()))
-                .orElse(new Standing(EndpointReplay.NONE, 0)));
-    }
-
-    /** How many copies more it takes; 0 until a good part of those there are gone: few large steps cost less than many small ones. */
-    private int room(long copies) {
-        EndpointDispatch dispatch = core.dispatch().endpoint(endpointId);
-        EndpointConfig endpoint = core.directory().byId(endpointId);
-        if (dispatch == null || endpoint == null) {
-            return 0;
+        Standing now = core.atBoundary(state -> Optional.ofNullable(state.endpoint(endpointId))
+                .map((EndpointState on) -> new Standing(on.replay(), on.replayedMessages(), on.sizeBytes()))
+                .orElse(Standing.NONE));
+        if (now.replay().generation() != last.replay().generation()) {
+            pace = new ReplayPace(now.replay());
+            refusedBytes = 0;
         }
-        DispatchFigures figures = dispatch.figures();
-        long perFlow = Math.min(MOST_A_FLOW, endpoint.settings().maxDeliveredUnackedMsgsPerFlow());
-        long most = figures.activeFlows() == 0 ? MOST_WITHOUT_CONSUMER : perFlow * figures.activeFlows();
-        return copies > most / 2 ? 0 : (int) Math.min(ReplayFeed.MAX_MESSAGES, most - copies);
-    }
-
-    /** How many the rate lets it put there now; its own second's worth at most, so that a long rest is not caught up with. */
-    private int paced(EndpointReplay replay) {
-        if (replay.ratePerSecond() == 0) {
-            return ReplayFeed.MAX_MESSAGES;
+        if (now.replay() != last.replay() || now.copies() != last.copies()) {
+            progressMillis = clock.millis();
         }
-        double seconds = (clock.millis() - replay.startedMillis()) / 1000.0;
-        long due = (long) (seconds * replay.ratePerSecond()) + 1 - replay.fedMsgs();
-        return (int) Math.max(0, Math.min(due, replay.ratePerSecond()));
+        last = now;
+        return now;
     }
 
-    /** How long until the rate lets it put the next there; 0 if it does now. */
-    private long paceMillis(EndpointReplay replay) {
-        if (replay.ratePerSecond() == 0 || paced(replay) > 0) {
-            return 0;
+    private static long freeBytes(EndpointSettings settings, Standing standing) {
+        return settings.isLastValueQueue() ? Long.MAX_VALUE : settings.maxSpoolBytes() - standing.sizeBytes();
+    }
+
+    /** A message that can never fit does not wait: it fails the replay. */
+    private boolean waitsForQuota(EndpointSettings settings, Standing standing) {
+        return refusedBytes > 0
+                && refusedBytes > freeBytes(settings, standing)
+                && refusedBytes <= Math.min(settings.maxSpoolBytes(), settings.maxMsgSizeBytes());
+    }
+
+    private void stall(ReplayWindow window, boolean quotaIsFull) {
+        if (window.figures().activeFlows() == 0) {
+            stall("the endpoint has no active consumer; " + window.describe(), BLOCKED);
+        } else if (quotaIsFull) {
+            stall(
+                    "the next message of " + refusedBytes + " B does not fit the quota maxMsgSpoolUsage="
+                            + window.settings().maxSpoolBytes() + " B; " + window.describe(),
+                    window.starved() ? BLOCKED : SLOW);
+        } else {
+            stall("the consumers do not receive or acknowledge messages; " + window.describe(), SLOW);
         }
-        long nextDueMillis = replay.startedMillis() + replay.fedMsgs() * 1000 / replay.ratePerSecond();
-        return Math.max(1, nextDueMillis - clock.millis());
     }
 
-    /** One step; false if it can't go on now. */
-    private boolean feed(EndpointReplay replay, int most) {
-        Found found = look(replay, most);
+    private void stall(String reason, Duration grace) {
+        core.replays().stalled(endpointId, reason, progressMillis + grace.toMillis());
+    }
+
+    private void setTimer(Runnable wake) {
+        if (timerMillis != pace.dueMillis()) {
+            timerMillis = pace.dueMillis();
+            core.timer().after(Math.max(1, timerMillis - clock.millis()), wake);
+        }
+    }
+
+    /** Proposes copies. Returns false if the outcome is unknown. */
+    private boolean feed(EndpointReplay replay, Found found) {
         CommitOutcome outcome = new ReplayDecider(core)
                 .feed(new ReplayFeed(
                         endpointId,
@@ -127,12 +170,18 @@ final class ReplayFeeder {
                         found.messages(),
                         found.lost()))
                 .await();
-        boolean noRoom = outcome instanceof CommitOutcome.Stored stored
-                && stored.messages() < found.messages().size();
-        return !noRoom && !(outcome instanceof CommitOutcome.Unknown);
+        if (outcome instanceof CommitOutcome.Stored stored) {
+            int placed = stored.messages();
+            pace.added(placed);
+            refusedBytes = placed < found.messages().size()
+                    ? found.messages().get(placed).sizeBytes()
+                    : 0;
+        }
+        return !(outcome instanceof CommitOutcome.Unknown);
     }
 
-    private Found look(EndpointReplay replay, int most) {
+    /** Finds up to {@code most} messages, and stops at the first one that exceeds {@code freeBytes}. */
+    private Found look(EndpointReplay replay, int most, long freeBytes) {
         ReplaySelection selection = new ReplaySelection(
                 core,
                 core.directory().byId(endpointId),
@@ -140,17 +189,18 @@ final class ReplayFeeder {
         List<MessageSlot> messages = new ArrayList<>();
         List<LoggedEntry> lost = new ArrayList<>();
         long looked = replay.cursorMsgId();
-        for (int pages = 0; pages < PAGES_A_FEED && looked < replay.throughMsgId() && messages.size() < most; pages++) {
+        long bytes = 0;
+        for (int pages = 0; pages < PAGES_A_FEED && looked < replay.throughMsgId(); pages++) {
             LogReader.Page page = log.after(looked, replay.throughMsgId());
             lost.addAll(page.lost());
             looked = page.scannedThroughMsgId();
             for (MessageSlot slot : page.slots()) {
                 if (selection.selects(slot)) {
                     messages.add(slot);
-                }
-                if (messages.size() == most && slot.msgId() < looked) {
-                    looked = slot.msgId();
-                    break;
+                    bytes += slot.sizeBytes();
+                    if (messages.size() == most || bytes > freeBytes) {
+                        return new Found(messages, slot.msgId(), lost);
+                    }
                 }
             }
         }

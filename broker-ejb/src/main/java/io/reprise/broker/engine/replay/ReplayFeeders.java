@@ -5,10 +5,11 @@ import io.reprise.broker.engine.duty.Duty;
 import io.reprise.broker.engine.duty.SteadyDuty;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.work.SerialWork;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 
 /**
  * Keeps the running replays of a VPN going: each endpoint's {@link ReplayFeeder} works when it is woken, one thread at a time. Woken by
@@ -37,21 +38,20 @@ public final class ReplayFeeders implements Duty {
         ReplayFeeder feeder = new ReplayFeeder(core, log, core.clock(), endpointId);
         String name =
                 "replay of endpoint " + endpointId + " of VPN '" + core.store().vpn() + "'";
-        return new SerialWork(executor, new SteadyDuty(name, () -> {
-            long againMillis = feeder.run();
-            if (againMillis > 0) {
-                core.timer().after(againMillis, () -> wake(endpointId));
-            }
-        }));
+        return new SerialWork(executor, new SteadyDuty(name, () -> feeder.run(() -> wake(endpointId))));
     }
 
     @Override
     public void runOnce() {
-        List<Long> running = core.atBoundary(state -> state.endpoints().stream()
+        if (feeders.isEmpty() && core.figures().runningReplays() == 0) {
+            return;
+        }
+        Set<Long> running = core.atBoundary(state -> state.endpoints().stream()
                 .filter(endpoint -> endpoint.replay().state().isRunning())
                 .map(EndpointState::id)
-                .toList());
+                .collect(Collectors.toSet()));
         feeders.keySet().retainAll(running);
+        core.replays().forgetStallsExcept(running);
         running.forEach(this::wake);
     }
 }

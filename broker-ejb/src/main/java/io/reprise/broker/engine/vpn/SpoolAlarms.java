@@ -38,6 +38,8 @@ final class SpoolAlarms {
         Set<Long> deadMessageQueues = deadMessageQueues(core);
         Map<String, String> held = new TreeMap<>();
         Map<String, String> struck = new TreeMap<>();
+        Map<String, String> stalled = new TreeMap<>();
+        long nowMillis = core.clock().millis();
         Map<String, String> failing = new TreeMap<>();
         Map<String, String> filling = new TreeMap<>();
         Map<String, String> deadFilling = new TreeMap<>();
@@ -51,6 +53,7 @@ final class SpoolAlarms {
                 held.put(endpoint.label(), count + " messages are held");
             }
             dispatch.oftenStruck().ifPresent(detail -> struck.put(endpoint.label(), detail));
+            core.replays().stall(endpoint.id(), nowMillis).ifPresent(reason -> stalled.put(endpoint.label(), reason));
             dispatch.failingWithoutLimit()
                     .ifPresent(msgId -> failing.put(
                             endpoint.label(),
@@ -65,6 +68,7 @@ final class SpoolAlarms {
         set(AlarmCode.MESSAGES_HELD, held);
         set(AlarmCode.REDELIVERY_UNBOUNDED, failing);
         set(AlarmCode.CONSUMERS_LOST, struck);
+        set(AlarmCode.REPLAY_STALLED, stalled);
         set(AlarmCode.ENDPOINT_FILLING, filling);
         set(AlarmCode.DEAD_MESSAGE_QUEUE_FILLING, deadFilling);
         set(AlarmCode.VPN_SPOOL_FILLING, vpnSpool(core));

@@ -151,7 +151,11 @@ public enum AlarmCode {
     CONSUMERS_LOST(
             "endpoint",
             "Ten or more remote connections were lost while one message was their oldest open delivery.",
-            "Check whether the message crashes its consumer. Delete it, or set `maxRedelivery` and `countLostDeliveries` so that it is dead-lettered.");
+            "Check whether the message crashes its consumer. Delete it, or set `maxRedelivery` and `countLostDeliveries` so that it is dead-lettered."),
+    REPLAY_STALLED(
+            "endpoint",
+            "A replay cannot advance, and the endpoint's live messages wait behind it.",
+            "Fix the cause given in the detail: bind or resume a consumer, raise `maxMsgSpoolUsage`, or delete the messages that no consumer selects. `cancelReplay` restores the previous backlog.");
 
     private final String of;
     private final String text;
