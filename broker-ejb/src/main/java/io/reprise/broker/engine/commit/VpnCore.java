@@ -285,6 +285,11 @@ public final class VpnCore {
                 .await());
     }
 
+    /** Like {@link #atBoundary} without the wait. */
+    public PendingOutcome startAtBoundary(Consumer<VpnState> task) {
+        return offer(new BoundaryTask(() -> task.accept(state), timeoutMillis()));
+    }
+
     /** Queues an operation for the committer, waiting for room in the intake if it needs any. */
     public <O extends Operation> O offer(O operation) {
         intake.offer(operation, timeoutMillis());

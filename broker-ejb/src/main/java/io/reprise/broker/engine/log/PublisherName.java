@@ -10,7 +10,19 @@ public final class PublisherName {
     /** Begins the names that are not a plain id. */
     private static final String OF_A_USER = "\0";
 
+    /** No user's name begins like this, because its second character is a digit. */
+    private static final String OF_A_CHANNEL = OF_A_USER + "x";
+
     private PublisherName() {}
+
+    /** Returns the name under which a channel of one-phase commits is stored [LOG.md L25]. */
+    public static String ofChannel(long channel) {
+        return OF_A_CHANNEL + Long.toHexString(channel);
+    }
+
+    public static boolean isChannel(String name) {
+        return name.startsWith(OF_A_CHANNEL);
+    }
 
     /**
      * The name; different for different users or ids. For user {@code default} it is the id, as the log had it when ids were nobody's.

@@ -34,7 +34,6 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.vpn.Redelivery;
 import io.reprise.broker.model.vpn.Routing;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -212,12 +211,13 @@ public final class EngineVpn implements MessageVpn {
     }
 
     @Override
+    public void requireAvailable() {
+        RecoveryScan.requireDatabase(scope.core());
+    }
+
+    @Override
     public List<Xid> preparedBranches() {
-        return scope.core().atBoundary(state -> {
-            List<Xid> branches = new ArrayList<>(state.heuristics().keySet());
-            state.branches().forEach(branch -> branches.add(branch.branch()));
-            return branches;
-        });
+        return RecoveryScan.list(scope.core());
     }
 
     @Override

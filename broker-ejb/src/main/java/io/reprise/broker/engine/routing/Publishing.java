@@ -6,6 +6,7 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.live.LiveStore;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.CommitTicket;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import java.util.Optional;
@@ -31,6 +32,11 @@ public final class Publishing {
     }
 
     PendingOutcome submit(EncodedUnit work, WorkUnit unit) {
+        CommitTicket ticket = unit.ticket();
+        if (ticket != null && unit.isEmpty()) {
+            return core.decide(
+                    TicketDecider.ENTRY_BYTES, (operation, draft) -> TicketDecider.resolve(ticket, operation, draft));
+        }
         undecided.add(work.messages());
         return core.offer(new UnitOperation(work, unit, undecided, acceptance, core.timeoutMillis()));
     }

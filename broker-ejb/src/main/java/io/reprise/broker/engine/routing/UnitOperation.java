@@ -11,15 +11,18 @@ import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
+import io.reprise.broker.model.publish.CommitTicket;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.session.SessionChange;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Messages to publish and deliveries to acknowledge, whole or not at all. */
 final class UnitOperation extends Operation {
     private final Acceptance acceptance;
     private final EncodedUnit work;
     private final List<SessionChange> sessionChanges;
+    private final @Nullable CommitTicket ticket;
     private final int entryBytes;
     private final boolean answeredAtAdmission;
     private final UndecidedSubjects undecided;
@@ -40,7 +43,8 @@ final class UnitOperation extends Operation {
         for (SessionChange change : sessionChanges) {
             bytes += change.sizeBytes();
         }
-        this.entryBytes = bytes;
+        this.ticket = unit.ticket();
+        this.entryBytes = bytes + (ticket == null ? 0 : TicketDecider.ENTRY_BYTES);
     }
 
     static int entryBytes(List<EncodedMessage> messages, int acknowledgements) {
@@ -102,6 +106,10 @@ final class UnitOperation extends Operation {
 
     @Override
     protected boolean decide(Draft draft) {
+        if (ticket != null && TicketDecider.isCancelled(ticket, draft)) {
+            settle(TicketDecider.CANCELLED);
+            return true;
+        }
         List<AckRef> acks = acceptance.acknowledgeable(work.acknowledgements(), draft);
         Acceptance.Plan plan = acceptance.plan(this, work.right(), work.messages(), acks, draft);
         List<Planned> planned = plan.accepted();
@@ -125,6 +133,9 @@ final class UnitOperation extends Operation {
         }
         acks.forEach(ack -> acknowledge(ack, draft));
         sessionChanges.forEach(change -> draft.effect(new Effect.SessionChanged(change)));
+        if (ticket != null) {
+            TicketDecider.commit(ticket, draft);
+        }
         draft.include(this, stored == 0 ? Outcomes.DONE : new Stored(firstMsgId, stored));
         admitted(stored);
         return true;

@@ -91,7 +91,7 @@ public final class PublisherWindow {
         highest = sequence;
     }
 
-    long highest() {
+    public long highest() {
         return highest;
     }
 

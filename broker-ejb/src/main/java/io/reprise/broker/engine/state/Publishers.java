@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
+import io.reprise.broker.engine.log.PublisherName;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,15 +13,23 @@ import org.jspecify.annotations.Nullable;
 final class Publishers {
     private final Map<String, PublisherWindow> windows = new LinkedHashMap<>();
 
+    /** The channels of one-phase commits have their own limit. */
+    private final Map<String, PublisherWindow> channels = new LinkedHashMap<>();
+
+    private Map<String, PublisherWindow> tableOf(String publisherId) {
+        return PublisherName.isChannel(publisherId) ? channels : windows;
+    }
+
     @Nullable
     PublisherWindow get(String publisherId) {
-        return windows.get(publisherId);
+        return tableOf(publisherId).get(publisherId);
     }
 
     void accept(PublisherAccepted accepted, long commitNo) {
+        Map<String, PublisherWindow> table = tableOf(accepted.publisherId());
         PublisherWindow window =
-                Objects.requireNonNullElseGet(windows.remove(accepted.publisherId()), PublisherWindow::new);
-        windows.put(accepted.publisherId(), window);
+                Objects.requireNonNullElseGet(table.remove(accepted.publisherId()), PublisherWindow::new);
+        table.put(accepted.publisherId(), window);
         if (commitNo > window.asOf) {
             window.accept(accepted.sequence());
         }
@@ -28,13 +37,21 @@ final class Publishers {
 
     /** A window from a later checkpoint stays, because the id was used again [LOG.md L15]. */
     void forget(String publisherId, long commitNo) {
-        windows.computeIfPresent(publisherId, (id, window) -> commitNo > window.asOf ? null : window);
+        tableOf(publisherId).computeIfPresent(publisherId, (id, window) -> commitNo > window.asOf ? null : window);
     }
 
     /** Returns up to {@code max} of the ids that exceed the limit. */
     List<String> excess(long limit, int max) {
-        return windows.keySet().stream()
-                .limit(Math.max(0, Math.min(max, windows.size() - limit)))
+        return excess(windows, limit, max);
+    }
+
+    List<String> excessChannels(long limit, int max) {
+        return excess(channels, limit, max);
+    }
+
+    private static List<String> excess(Map<String, PublisherWindow> table, long limit, int max) {
+        return table.keySet().stream()
+                .limit(Math.max(0, Math.min(max, table.size() - limit)))
                 .toList();
     }
 
@@ -42,6 +59,6 @@ final class Publishers {
     void load(List<Map.Entry<String, PublisherWindow>> loaded) {
         loaded.stream()
                 .sorted(Comparator.comparingLong(entry -> entry.getValue().asOf))
-                .forEach(entry -> windows.put(entry.getKey(), entry.getValue()));
+                .forEach(entry -> tableOf(entry.getKey()).put(entry.getKey(), entry.getValue()));
     }
 }

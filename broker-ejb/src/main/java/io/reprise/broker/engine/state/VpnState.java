@@ -317,6 +317,11 @@ public final class VpnState {
         return publishers.excess(limit, max);
     }
 
+    /** Like {@link #excessPublishers}, for the channels of one-phase commits. */
+    public List<String> excessChannels(long limit, int max) {
+        return publishers.excessChannels(limit, max);
+    }
+
     /** Whether a prepared branch holds this publisher's sequence: whether it was accepted is not decided yet. */
     public boolean isPrepared(PublisherAccepted sequence) {
         return branches.holds(sequence);

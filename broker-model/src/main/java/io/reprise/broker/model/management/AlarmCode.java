@@ -142,6 +142,10 @@ public enum AlarmCode {
             "node",
             "XA transactions are in doubt, and the node that began them is not in the cluster.",
             "Start that node with its transaction log. If the log is lost, commit or roll back the branches listed under `transactions`."),
+    COMMIT_OUTCOME_UNKNOWN(
+            "transaction record",
+            "An outage outlasted the wait for the outcome of a one-phase commit, so WildFly keeps a heuristic record.",
+            "Run the command in the detail to delete the record. The broker has applied all of the transaction or none, and holds nothing for it."),
     /** Of a listener; shown in the default VPN. */
     LISTENER_DOWN(
             "listener",

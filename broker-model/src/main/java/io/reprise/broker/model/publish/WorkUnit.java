@@ -6,6 +6,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.session.SessionChange;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What is committed together: messages to publish, in order, and deliveries to acknowledge. Filled by one thread at a time
@@ -16,6 +17,7 @@ public final class WorkUnit {
     private final List<Delivery> acknowledgements = new ArrayList<>(1);
     private final List<SessionChange> sessionChanges = new ArrayList<>(0);
     private boolean answeredAtAdmission;
+    private @Nullable CommitTicket ticket;
 
     /**
      * A message sent by itself: a non-persistent one may be answered by {@link CommitOutcome.Admitted}, before it is stored [spec
@@ -35,6 +37,25 @@ public final class WorkUnit {
     /** A unit with one acknowledgement. */
     public static WorkUnit acknowledging(Delivery delivery) {
         return new WorkUnit().acknowledge(delivery);
+    }
+
+    /**
+     * A unit that asks for the outcome of an earlier unit with this ticket, and cancels that unit unless it is stored. The answer is
+     * stored if it is, and a rejection with {@code XA_UNKNOWN_BRANCH} if it never will be. After any other answer, ask again.
+     */
+    public static WorkUnit resolving(CommitTicket ticket) {
+        return new WorkUnit().ticket(ticket);
+    }
+
+    /** Stores the ticket with the unit's work. A prepare ignores it. */
+    public WorkUnit ticket(CommitTicket value) {
+        ticket = value;
+        answeredAtAdmission = false;
+        return this;
+    }
+
+    public @Nullable CommitTicket ticket() {
+        return ticket;
     }
 
     public WorkUnit publish(Message message) {

@@ -109,7 +109,17 @@ public interface MessageVpn extends Settler {
         return new CommitOutcome.Rejected(ErrorCode.XA_UNKNOWN_BRANCH, "Branch " + xid + " has no heuristic outcome");
     }
 
-    /** Returns the branches that are in doubt or have a heuristic outcome, including those from before a restart. */
+    /**
+     * Fails at once during an outage, in which other calls would wait for {@code publishTimeout}. A failover is no outage.
+     *
+     * @throws io.reprise.broker.model.error.BrokerException naming the cause
+     */
+    default void requireAvailable() {}
+
+    /**
+     * Returns the branches that are in doubt or have a heuristic outcome, including those from before a restart. Fails like
+     * {@link #requireAvailable}.
+     */
     List<Xid> preparedBranches();
 
     /**

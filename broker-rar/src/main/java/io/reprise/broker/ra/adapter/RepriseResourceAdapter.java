@@ -65,6 +65,9 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
                 engine.whenThere(commons -> works.execute(() ->
                         commons.startListeners(() -> WireProtocols.start(engine.broker(), wire, WildFlyHost.find()))));
             }
+            engine.whenThere(commons -> commons.branches()
+                    .onePhaseCommits()
+                    .runIn(new WildFlyTransactions(commons.alarms(), works, environment.clock())));
             engine.open();
         } catch (UnavailableException e) {
             throw new ResourceAdapterInternalException("the server provides no timer", e);

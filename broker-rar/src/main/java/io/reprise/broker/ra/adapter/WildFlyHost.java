@@ -34,7 +34,7 @@ final class WildFlyHost {
         }
     }
 
-    private static boolean isSuspended() {
+    static boolean isSuspended() {
         try {
             return !"RUNNING"
                     .equals(ManagementFactory.getPlatformMBeanServer()

@@ -25,7 +25,7 @@ public final class AdapterCommons {
     private @Nullable WireServer listeners;
 
     AdapterCommons(Broker broker) {
-        branches = broker.shared(BranchRegistry.class, BranchRegistry::new);
+        branches = BranchRegistry.of(broker);
         health = new AdapterHealth(broker);
         activations = broker.shared(Activations.class, Activations::new);
         alarms = broker.shared(Alarms.class, Alarms::new);

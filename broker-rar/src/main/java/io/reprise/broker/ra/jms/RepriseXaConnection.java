@@ -21,7 +21,7 @@ final class RepriseXaConnection extends RepriseConnection implements XAQueueConn
 
     RepriseXaConnection(InVmProvider provider, Broker broker) throws JMSException {
         super(provider);
-        BranchRegistry branches = broker.shared(BranchRegistry.class, BranchRegistry::new);
+        BranchRegistry branches = BranchRegistry.of(broker);
         this.access =
                 new BrokerVpnAccess(() -> broker, () -> branches, provider.vpn().name());
     }

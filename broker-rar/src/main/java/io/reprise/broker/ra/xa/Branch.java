@@ -32,6 +32,10 @@ public final class Branch {
         return id;
     }
 
+    OnePhaseCommits onePhaseCommits() {
+        return registry.onePhaseCommits();
+    }
+
     /** The work; filled by one participant at a time while the branch is active. */
     public WorkUnit unit() {
         return unit;

@@ -10,6 +10,7 @@ import io.reprise.broker.model.publish.CommitOutcome.Unknown;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Function;
@@ -30,18 +31,22 @@ final class BranchDecision {
             BranchState.ACTIVE, BranchState.ROLLBACK_ONLY, BranchState.PREPARED, BranchState.PREPARE_UNKNOWN);
 
     private final VpnAccess access;
+    private final boolean waitsInOutage;
 
-    BranchDecision(VpnAccess access) {
+    /** @param waitsInOutage false for recovery, whose scan the server awaits before it stops */
+    BranchDecision(VpnAccess access, boolean waitsInOutage) {
         this.access = access;
+        this.waitsInOutage = waitsInOutage;
     }
 
-    void commitOnePhase(Branch branch) throws XAException {
+    void commitOnePhase(Branch branch, Duration timeout) throws XAException {
         beginFirstPhase(branch);
         if (branch.unit().isEmpty()) {
             branch.settle(BranchState.COMMITTED);
             return;
         }
-        CommitOutcome outcome = ask(vpn -> vpn.commit(branch.unit()));
+        CommitOutcome outcome =
+                branch.onePhaseCommits().commit(access, branch, timeout, () -> ask(vpn -> vpn.commit(branch.unit())));
         LOG.log(Level.DEBUG, "branch {0} in one phase: {1}", branch.id(), outcome);
         if (outcome instanceof Stored) {
             branch.settle(BranchState.COMMITTED);
@@ -135,7 +140,9 @@ final class BranchDecision {
 
     /** If it was prepared after all and this fails, recovery finds it as one without a decision and rolls it back. */
     private void rollbackPerhapsPrepared(Branch branch, Xid xid) throws XAException {
-        CommitOutcome outcome = ask(vpn -> vpn.rollbackPrepared(xid));
+        // The prepare has just waited, and a second wait would hold up a stopping server.
+        boolean waits = waitsInOutage && !branch.onePhaseCommits().isStopping();
+        CommitOutcome outcome = new BranchDecision(access, waits).rollbackRecovered(xid);
         settleIfHeuristic(branch, outcome);
         if (outcome instanceof Stored) {
             branch.settle(BranchState.ROLLED_BACK);
@@ -168,6 +175,9 @@ final class BranchDecision {
         MessageVpn vpn;
         try {
             vpn = access.vpn();
+            if (!waitsInOutage) {
+                vpn.requireAvailable();
+            }
         } catch (BrokerException e) {
             return new Rejected(e.code(), String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {

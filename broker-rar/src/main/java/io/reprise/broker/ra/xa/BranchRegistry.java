@@ -1,5 +1,7 @@
 package io.reprise.broker.ra.xa;
 
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.VpnEndListeners;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import javax.transaction.xa.Xid;
@@ -11,6 +13,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BranchRegistry {
     private final ConcurrentMap<BranchName, Branch> branches = new ConcurrentHashMap<>();
+    private final OnePhaseCommits onePhaseCommits;
+
+    /** Creates a registry that no other user of the broker shares. */
+    public BranchRegistry() {
+        this(new OnePhaseCommits(() -> false, OnePhaseCommits.Limits.DEFAULT));
+    }
+
+    BranchRegistry(OnePhaseCommits onePhaseCommits) {
+        this.onePhaseCommits = onePhaseCommits;
+    }
+
+    /** Returns the broker's registry, creating it on first use. */
+    public static BranchRegistry of(Broker broker) {
+        VpnEndListeners ends = broker.shared(VpnEndListeners.class, VpnEndListeners::new);
+        return broker.shared(
+                BranchRegistry.class,
+                () -> new BranchRegistry(new OnePhaseCommits(ends::hasBrokerStopped, OnePhaseCommits.Limits.DEFAULT)));
+    }
+
+    public OnePhaseCommits onePhaseCommits() {
+        return onePhaseCommits;
+    }
 
     /** How many are not done; a number that only grows is a leak. */
     public int size() {

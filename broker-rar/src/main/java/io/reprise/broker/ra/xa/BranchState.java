@@ -16,7 +16,7 @@ public enum BranchState {
     COMMITTED,
     /** Came to nothing. */
     ROLLED_BACK,
-    /** A one-phase commit whose outcome the engine could not tell. */
+    /** A one-phase commit whose outcome could not be found in time. */
     OUTCOME_UNKNOWN;
 
     /** Whether nothing more can happen to it. */

@@ -73,7 +73,7 @@ final class RecoveredBranches {
     /** Succeeds if no VPN has a heuristic outcome for the branch afterwards. */
     void forget(Xid xid) throws XAException {
         for (VpnAccess vpn : vpns()) {
-            CommitOutcome outcome = new BranchDecision(vpn).forget(xid);
+            CommitOutcome outcome = new BranchDecision(vpn, false).forget(xid);
             if (outcome instanceof Stored) {
                 return;
             }
@@ -94,7 +94,7 @@ final class RecoveredBranches {
             throws XAException {
         XAException refusal = null;
         for (VpnAccess vpn : vpns()) {
-            BranchDecision decision = new BranchDecision(vpn);
+            BranchDecision decision = new BranchDecision(vpn, false);
             Branch live = live(vpn, xid);
             if (live != null) {
                 ofLive.decide(decision, live, xid);

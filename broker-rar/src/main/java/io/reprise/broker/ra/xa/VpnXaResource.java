@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.xa;
 
+import java.time.Duration;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -12,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * transaction manager's. Called by one thread at a time for one branch; the reaper's may roll back while the application's still runs.
  */
 public final class VpnXaResource implements XAResource {
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
+
     private final VpnAccess access;
     private final @Nullable BranchParticipant participant;
     private final BranchDecision decision;
@@ -21,11 +24,12 @@ public final class VpnXaResource implements XAResource {
     private volatile boolean recovering;
 
     private volatile @Nullable BranchRegistry registry;
+    private volatile Duration timeout = DEFAULT_TIMEOUT;
 
     private VpnXaResource(VpnAccess access, @Nullable BranchParticipant participant) {
         this.access = access;
         this.participant = participant;
-        this.decision = new BranchDecision(access);
+        this.decision = new BranchDecision(access, true);
         this.ofThisVpn = new RecoveredBranches(access, false);
         this.listed = new RecoveredBranches(access, participant != null);
     }
@@ -83,9 +87,9 @@ public final class VpnXaResource implements XAResource {
         if (branch == null) {
             earlier().commit(xid);
         } else if (onePhase) {
-            decision.commitOnePhase(branch);
+            decision.commitOnePhase(branch, timeout);
         } else {
-            decision.commitPrepared(branch, xid);
+            secondPhase().commitPrepared(branch, xid);
         }
     }
 
@@ -95,7 +99,7 @@ public final class VpnXaResource implements XAResource {
         if (branch == null) {
             earlier().rollback(xid);
         } else {
-            decision.rollback(branch, xid);
+            secondPhase().rollback(branch, xid);
         }
     }
 
@@ -112,6 +116,10 @@ public final class VpnXaResource implements XAResource {
         }
         recovering = true;
         return listed.list();
+    }
+
+    private BranchDecision secondPhase() {
+        return recovering ? new BranchDecision(access, false) : decision;
     }
 
     private RecoveredBranches earlier() {
@@ -132,12 +140,14 @@ public final class VpnXaResource implements XAResource {
 
     @Override
     public int getTransactionTimeout() {
-        return 0;
+        return (int) timeout.toSeconds();
     }
 
+    /** Only limits the wait for the outcome of an interrupted one-phase commit. */
     @Override
     public boolean setTransactionTimeout(int seconds) {
-        return false;
+        timeout = seconds > 0 ? Duration.ofSeconds(seconds) : DEFAULT_TIMEOUT;
+        return true;
     }
 
     @Override

@@ -210,6 +210,9 @@ public final class ObservedVpn {
         }
 
         public PendingOutcome submit(WorkUnit unit) {
+            if (unit.ticket() != null && unit.isEmpty()) {
+                return target.submit(unit);
+            }
             if (!holding) {
                 return PendingOutcome.of(commit(unit));
             }

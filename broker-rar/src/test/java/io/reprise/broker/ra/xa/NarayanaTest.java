@@ -10,7 +10,6 @@ import io.reprise.broker.ra.fake.ForeignResource;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.TestTransactions;
-import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionManager;
@@ -132,8 +131,8 @@ class NarayanaTest {
             throw new IllegalStateException("bug");
         });
 
-        assertThatThrownBy(manager::commit).isInstanceOf(HeuristicMixedException.class);
-        assertThat(bean.told).endsWith("returned OUTCOME_UNKNOWN");
+        assertThatThrownBy(manager::commit).isInstanceOf(RollbackException.class);
+        assertThat(bean.told).endsWith("returned ROLLED_BACK");
     }
 
     @Test

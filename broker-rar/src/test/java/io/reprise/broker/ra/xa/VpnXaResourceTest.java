@@ -57,12 +57,12 @@ class VpnXaResourceTest {
     }
 
     @Test
-    void saysResourceFailureWhenAOnePhaseCommitIsUnknown() throws Exception {
+    void rollsBackAnUnknownOnePhaseCommitThatWasNotStored() throws Exception {
         work();
         vpn.script(UNKNOWN);
 
-        assertXaError(XAException.XAER_RMFAIL, () -> resource.commit(XID, true));
-        assertThat(worker.told).contains("returned OUTCOME_UNKNOWN");
+        assertXaError(XAException.XA_RBROLLBACK, () -> resource.commit(XID, true));
+        assertThat(worker.told).contains("returned ROLLED_BACK");
         assertThat(registry.size()).isZero();
     }
 
@@ -73,7 +73,8 @@ class VpnXaResourceTest {
             throw new IllegalStateException("bug");
         });
 
-        assertXaError(XAException.XAER_RMFAIL, () -> resource.commit(XID, true)).hasMessageContaining("bug");
+        assertXaError(XAException.XA_RBROLLBACK, () -> resource.commit(XID, true))
+                .hasMessageContaining("bug");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What one publisher knows of its messages, a line each, written before the next one is sent. A line is with the operating
@@ -42,6 +43,11 @@ final class AckRecord implements AutoCloseable {
     /** The broker has failed to say whether they are stored. */
     void unknown(int first, int last) throws IOException {
         write('u', first, last);
+    }
+
+    /** The transaction manager has said that they are not stored. */
+    void rolledBack(int first, int last) throws IOException {
+        write('r', first, last);
     }
 
     private void write(char what, int first, int last) throws IOException {
@@ -78,24 +84,28 @@ final class AckRecord implements AutoCloseable {
     }
 
     /** What is known of a publisher's messages. */
-    record Known(Set<Integer> acknowledged, Set<Integer> unknown) {
+    record Known(Set<Integer> acknowledged, Set<Integer> unknown, Set<Integer> rolledBack) {
 
         /** The highest number that was sent for certain; 0 for none. */
         int last() {
-            return Math.max(
-                    acknowledged.stream().mapToInt(n -> n).max().orElse(0),
-                    unknown.stream().mapToInt(n -> n).max().orElse(0));
+            return Stream.of(acknowledged, unknown, rolledBack)
+                    .flatMap(Set::stream)
+                    .reduce(0, Math::max);
         }
     }
 
     /** Reads a record; a line that a kill has cut is none. */
     static Known read(String publisher) throws IOException {
-        Known known = new Known(new TreeSet<>(), new TreeSet<>());
+        Known known = new Known(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
         List<String> lines = Files.exists(path(publisher)) ? Files.readAllLines(path(publisher)) : List.of();
         for (String line : lines) {
             if (line.length() == LINE_BYTES - 1) {
                 int number = Integer.parseInt(line.substring(2));
-                (line.charAt(0) == 'a' ? known.acknowledged() : known.unknown()).add(number);
+                switch (line.charAt(0)) {
+                    case 'a' -> known.acknowledged().add(number);
+                    case 'r' -> known.rolledBack().add(number);
+                    default -> known.unknown().add(number);
+                }
             }
         }
         return known;

@@ -15,7 +15,6 @@ import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SuiteUsers;
 import io.reprise.broker.it.wire.Listeners;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -27,7 +26,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.jboss.dmr.ModelNode;
 
@@ -85,7 +83,9 @@ final class ClusterStack implements AutoCloseable {
                 Replayed.QUEUE, Map.of("accessType", "non-exclusive", "permission", "consume", "maxMsgSpoolUsage", 1));
         client.createQueue(BACKLOG, Map.of());
         client.subscribe(BACKLOG, BACKLOG);
-        cluster.deploy(LoadArchive.create().addClass(Replayed.class));
+        cluster.deploy(LoadArchive.create().addClasses(Replayed.class, Relay.class, Relayed.class));
+        client.awaitConsumers(Relay.QUEUE, 2, CrashStack.LONG);
+        client.awaitConsumers(Relayed.QUEUE, 2, CrashStack.LONG);
         client.awaitConsumers(Work.QUEUE, 2, CrashStack.LONG);
         client.awaitConsumers(Next.QUEUE, 2, CrashStack.LONG);
         Campaign.say("filling the backlog");
@@ -164,43 +164,24 @@ final class ClusterStack implements AutoCloseable {
                 .untilAsserted(() -> {
                     assertThat(client.statistics(Replayed.QUEUE))
                             .containsEntry("replayState", new ModelNode("complete"));
+                    assertThat(List.of(Relay.QUEUE, Relayed.QUEUE)).allMatch(queue -> client.depth(queue) == 0);
                     for (ClusterNode node : nodes()) {
                         Path log = folder.resolve("server").resolve(node.name()).resolve("data/tx-object-store");
-                        List<Path> records = new Decisions(log).left();
-                        List<String> unknown = unknownOnePhaseCommits(node);
-                        CrashStack.assertSettled(
-                                client,
-                                applicationDatabase,
-                                records.stream()
-                                        .filter(file -> !unknown.contains(
-                                                file.getFileName().toString()))
-                                        .toList());
+                        CrashStack.assertSettled(client, applicationDatabase, new Decisions(log).left());
                     }
                 });
         Ledger ledger = Ledger.withoutLastResources(applicationDatabase);
         for (String publisher : publishers) {
             ledger.check(publisher, Publishers.batch(publisher), 1);
+            ledger.checkRelayed(publisher);
         }
         ledger.checkReplayed(replayed);
         assertThat(client.depth(BACKLOG)).as("the backlog").isEqualTo(backlog);
         for (ClusterNode node : nodes()) {
             assertThat(node.client().alarms("database-rolled-back")).isEmpty();
-            Campaign.say(node.name() + " keeps " + unknownOnePhaseCommits(node).size()
-                    + " heuristic records of one-phase commits");
+            assertThat(node.client().alarms("commit-outcome-unknown")).isEmpty();
         }
         return ledger;
-    }
-
-    /**
-     * The transaction manager keeps a heuristic record of each one-phase commit with an unknown outcome, although no branch is
-     * prepared. Returns the file names of those records.
-     */
-    private static List<String> unknownOnePhaseCommits(ClusterNode node) throws IOException {
-        return Pattern.compile("ARJUNA012084: One-phase commit of action (\\S+)")
-                .matcher(Files.readString(node.server().log(), StandardCharsets.ISO_8859_1))
-                .results()
-                .map(match -> match.group(1).replace(':', '_'))
-                .toList();
     }
 
     @Override

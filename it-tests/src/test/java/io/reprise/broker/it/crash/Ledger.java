@@ -44,6 +44,11 @@ final class Ledger {
                 .isEmpty();
     }
 
+    /** The one-phase bean sent every third message on exactly once. */
+    void checkRelayed(String publisher) throws SQLException {
+        checkSentOn(publisher, rows(publisher, Work.STEP).keySet(), Relayed.STEP);
+    }
+
     private boolean mayRepeat(int number) {
         return lastResources && number % LoadMessage.LAST_RESOURCE_EVERY == 0;
     }
@@ -65,6 +70,10 @@ final class Ledger {
                 .as("acknowledged messages of %s that are missing", publisher)
                 .isEmpty();
 
+        assertThat(known.rolledBack().stream().filter(work::containsKey))
+                .as("messages of %s that arrived although their transaction was rolled back", publisher)
+                .isEmpty();
+
         Set<Integer> invented = new TreeSet<>(work.keySet());
         invented.removeAll(known.acknowledged());
         invented.removeAll(known.unknown());
@@ -74,7 +83,7 @@ final class Ledger {
 
         checkRepeated(publisher, work);
         checkWhole(publisher, work.keySet(), batch);
-        checkSentOn(publisher, work.keySet());
+        checkSentOn(publisher, work.keySet(), Next.STEP);
         acknowledged += known.acknowledged().size();
         unknown += known.unknown().size();
         done += work.size();
@@ -102,8 +111,8 @@ final class Ledger {
                 .allSatisfy((transaction, part) -> assertThat(part).isEqualTo(batch));
     }
 
-    private void checkSentOn(String publisher, Set<Integer> numbers) throws SQLException {
-        Map<Integer, Integer> next = rows(publisher, Next.STEP);
+    private void checkSentOn(String publisher, Set<Integer> numbers, String step) throws SQLException {
+        Map<Integer, Integer> next = rows(publisher, step);
         Set<Integer> expected =
                 numbers.stream().filter(number -> number % 3 == 0).collect(Collectors.toCollection(TreeSet::new));
         assertThat(next.keySet())

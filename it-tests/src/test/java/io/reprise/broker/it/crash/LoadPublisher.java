@@ -11,6 +11,7 @@ import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.TextMessage;
 import jakarta.jms.Topic;
 import jakarta.transaction.NotSupportedException;
+import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.UserTransaction;
@@ -40,13 +41,18 @@ public class LoadPublisher {
         try (AckRecord record = AckRecord.open(publisher)) {
             for (int first = 1; !loadSwitch.isOff(); first += batch) {
                 int last = first + batch - 1;
-                if (sent(publisher, first, last, random, lastResources)) {
-                    record.acknowledged(first, last);
-                    loadSwitch.awaitOff(batch * Long.getLong(PAUSE_MILLIS, 0));
-                } else {
-                    record.unknown(first, last);
-                    loadSwitch.awaitOff(REST_MILLIS);
+                long pauseMillis = REST_MILLIS;
+                try {
+                    if (sent(publisher, first, last, random, lastResources)) {
+                        record.acknowledged(first, last);
+                        pauseMillis = batch * Long.getLong(PAUSE_MILLIS, 0);
+                    } else {
+                        record.unknown(first, last);
+                    }
+                } catch (RollbackException refused) {
+                    record.rolledBack(first, last);
                 }
+                loadSwitch.awaitOff(pauseMillis);
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -96,7 +102,8 @@ public class LoadPublisher {
         }
     }
 
-    private boolean sent(String publisher, int first, int last, Random random, boolean lastResources) {
+    private boolean sent(String publisher, int first, int last, Random random, boolean lastResources)
+            throws RollbackException {
         boolean together = last > first;
         try {
             if (together) {
@@ -109,9 +116,7 @@ public class LoadPublisher {
             return true;
         } catch (JMSRuntimeException | JMSException | NotSupportedException | SystemException refused) {
             return false;
-        } catch (jakarta.transaction.RollbackException
-                | jakarta.transaction.HeuristicMixedException
-                | jakarta.transaction.HeuristicRollbackException refused) {
+        } catch (jakarta.transaction.HeuristicMixedException | jakarta.transaction.HeuristicRollbackException refused) {
             return false;
         } finally {
             rollBackWhatIsLeft();

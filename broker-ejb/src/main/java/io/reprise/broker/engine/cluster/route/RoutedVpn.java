@@ -3,6 +3,7 @@ package io.reprise.broker.engine.cluster.route;
 import io.reprise.broker.engine.cluster.LinkedDelivery;
 import io.reprise.broker.engine.cluster.delivery.RoutedConnection;
 import io.reprise.broker.engine.cluster.delivery.RoutedConsumers;
+import io.reprise.broker.engine.cluster.link.Target;
 import io.reprise.broker.engine.cluster.live.RoutedLive;
 import io.reprise.broker.engine.cluster.management.RoutedManagement;
 import io.reprise.broker.engine.cluster.send.SendRequest;
@@ -98,12 +99,23 @@ record RoutedVpn(
         return vpn.branches().run(new SendRequest(step, caller, clientName, BranchId.of(xid), unit), local);
     }
 
-    /** Does not wait during a long outage, because the transaction manager scans all its resources on one thread. */
     @Override
-    public List<Xid> preparedBranches() {
-        if (!vpn.route().expectsOwner()) {
+    public void requireAvailable() {
+        if (vpn.route().target() instanceof Target.Local) {
+            local.requireAvailable();
+        } else if (!vpn.route().expectsOwner() || (vpn.route().target() == null && isDatabaseDown())) {
             throw vpn.route().unavailable();
         }
+    }
+
+    private boolean isDatabaseDown() {
+        return routes.local().health().stream().anyMatch(check -> check.name().equals("database") && !check.up());
+    }
+
+    /** Does not wait during an outage, because the transaction manager scans all its resources on one thread. */
+    @Override
+    public List<Xid> preparedBranches() {
+        requireAvailable();
         return VpnCall.Recover.BRANCHES.read(call(new VpnCall.Recover()));
     }
 

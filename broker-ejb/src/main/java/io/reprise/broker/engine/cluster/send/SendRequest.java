@@ -11,6 +11,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.CommitTicket;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.session.SessionChange;
@@ -37,6 +38,7 @@ public record SendRequest(
     private static final List<Step> STEPS = List.of(Step.values());
     private static final ValueCodec<String> TEXT = ValueCodec.of(String.class);
     private static final ValueCodec<BranchId> BRANCH = ValueCodec.of(BranchId.class);
+    private static final ValueCodec<CommitTicket> TICKET = ValueCodec.of(CommitTicket.class);
     private static final ValueCodec<List<Message>> MESSAGES =
             ValueCodec.of(Message.class).list();
     private static final ValueCodec<List<SessionChange>> CHANGES =
@@ -85,6 +87,7 @@ public record SendRequest(
         MESSAGES.write(out, unit.publishes()).writeByte(unit.isAnsweredAtAdmission() ? 1 : 0);
         CHANGES.write(out, unit.sessionChanges()).writeVarInt(acknowledged.size());
         acknowledged.forEach(delivery -> out.writeVarLong(delivery.handle()));
+        TICKET.writeNullable(out, unit.ticket());
         return out.toByteArray();
     }
 
@@ -108,6 +111,10 @@ public record SendRequest(
         CHANGES.read(in).forEach(unit::change);
         for (int left = in.readCount(); left > 0; left--) {
             unit.acknowledge(deliveries.apply(in.readVarLong()));
+        }
+        CommitTicket ticket = TICKET.readNullable(in);
+        if (ticket != null) {
+            unit.ticket(ticket);
         }
         in.requireEnd();
         return unit;

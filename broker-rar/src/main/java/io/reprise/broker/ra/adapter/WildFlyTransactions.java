@@ -1,0 +1,120 @@
+package io.reprise.broker.ra.adapter;
+
+import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.management.Alarms;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.ra.environment.Works;
+import io.reprise.broker.ra.xa.TransactionHost;
+import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import javax.management.JMException;
+import javax.management.JMRuntimeException;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+
+/** Keeps an alarm raised for each heuristic record that a one-phase commit has left in WildFly's transaction log. Thread-safe. */
+final class WildFlyTransactions implements TransactionHost {
+    private static final System.Logger LOG = SafeLogger.of(WildFlyTransactions.class);
+    private static final String LOG_STORE = "/subsystem=transactions/log-store=log-store";
+    private static final String LOG_STORE_MBEAN = "jboss.as:subsystem=transactions,log-store=log-store";
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
+    private static final int MAX_ALARMS = 1_000;
+
+    private final Alarms alarms;
+    private final Works works;
+    private final InstantSource clock;
+    private final Map<String, Raised> byRecord = new HashMap<>();
+
+    /** @param checked false until the first check, at which the record may not have been written yet */
+    private record Raised(String vpnName, boolean checked) {}
+
+    WildFlyTransactions(Alarms alarms, Works works, InstantSource clock) {
+        this.alarms = alarms;
+        this.works = works;
+        this.clock = clock;
+    }
+
+    @Override
+    public boolean isStopping() {
+        return isJvmExiting() || WildFlyHost.isSuspended();
+    }
+
+    /** The jmx subsystem stops early in a shutdown. Removing a hook that was never added does nothing, or fails while the JVM exits. */
+    private static boolean isJvmExiting() {
+        try {
+            return Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+        } catch (IllegalStateException exiting) {
+            return true;
+        }
+    }
+
+    @Override
+    public synchronized void outcomeUnknown(String vpnName, BranchId branch, String cause) {
+        if (branch.transactionNode().isEmpty()) {
+            // A local transaction leaves no record.
+            return;
+        }
+        String record = recordOf(branch);
+        String detail = "A one-phase commit was stored whole or not at all (" + cause + "). Delete its record with: "
+                + "jboss-cli.sh --connect --commands='" + LOG_STORE + ":probe," + LOG_STORE + "/transactions="
+                + record.replace(":", "\\:") + ":delete'";
+        if (byRecord.size() >= MAX_ALARMS) {
+            LOG.log(System.Logger.Level.WARNING, detail);
+            return;
+        }
+        alarms.raise(AlarmCode.COMMIT_OUTCOME_UNKNOWN, vpnName, record, detail, clock.instant());
+        if (byRecord.isEmpty()) {
+            works.after(CHECK_INTERVAL, this::check);
+        }
+        byRecord.put(record, new Raised(vpnName, false));
+    }
+
+    /** The global transaction id begins with the five numbers of the record's id. */
+    private static String recordOf(BranchId branch) {
+        ByteBuffer id = ByteBuffer.wrap(branch.getGlobalTransactionId());
+        return LongStream.of(id.getLong(), id.getLong(), id.getInt(), id.getInt(), id.getInt())
+                .mapToObj(part -> Long.toString(part, 16))
+                .collect(Collectors.joining(":"));
+    }
+
+    private void check() {
+        Predicate<String> exists = readLog();
+        synchronized (this) {
+            Map.copyOf(byRecord).forEach((record, raised) -> {
+                if (raised.checked() && !exists.test(record)) {
+                    byRecord.remove(record);
+                    alarms.clear(AlarmCode.COMMIT_OUTCOME_UNKNOWN, raised.vpnName(), record, clock.instant());
+                } else {
+                    byRecord.put(record, new Raised(raised.vpnName(), true));
+                }
+            });
+            if (!byRecord.isEmpty()) {
+                works.after(CHECK_INTERVAL, this::check);
+            }
+        }
+    }
+
+    /** If the log cannot be read, every record is assumed to exist. */
+    private static Predicate<String> readLog() {
+        try {
+            MBeanServer server = ManagementFactory.getPlatformMBeanServer();
+            server.invoke(new ObjectName(LOG_STORE_MBEAN), "probe", new Object[0], new String[0]);
+            Set<String> records = server.queryNames(new ObjectName(LOG_STORE_MBEAN + ",transactions=*"), null).stream()
+                    .map(name -> name.getKeyProperty("transactions").replace("\"", ""))
+                    .collect(Collectors.toSet());
+            return records::contains;
+        } catch (JMException | JMRuntimeException | IllegalStateException e) {
+            LOG.log(System.Logger.Level.DEBUG, "The jmx subsystem does not show the transaction log", e);
+            return record -> true;
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package io.reprise.broker.ra.xa;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.CommitOutcome.Rejected;
+import io.reprise.broker.model.publish.CommitOutcome.Stored;
+import io.reprise.broker.model.publish.CommitOutcome.Unknown;
+import io.reprise.broker.model.publish.CommitTicket;
+import io.reprise.broker.model.publish.WorkUnit;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives each one-phase commit of a broker a ticket, and finds the outcome of an interrupted one [LOG.md L25]. Thread-safe.
+ *
+ * <p>Waits are counted in polls, so that the time for which this process was frozen does not use them up.
+ */
+public final class OnePhaseCommits {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    private final BooleanSupplier brokerStopped;
+    private final Limits limits;
+    private final InstantSource clock = InstantSource.system();
+    private final SecureRandom channels = new SecureRandom();
+
+    /** The latest ticket of each idle channel. There are no more channels than there were concurrent commits. */
+    private final Deque<CommitTicket> idle = new ConcurrentLinkedDeque<>();
+
+    private volatile @Nullable TransactionHost host;
+
+    /**
+     * @param leastWait for an outcome, however short the transaction's timeout
+     * @param stopWait for an outcome once the server is stopping
+     */
+    record Limits(Duration leastWait, Duration stopWait) {
+        /** Both outlast a failover. */
+        static final Limits DEFAULT = new Limits(Duration.ofSeconds(30), Duration.ofSeconds(10));
+    }
+
+    OnePhaseCommits(BooleanSupplier brokerStopped, Limits limits) {
+        this.brokerStopped = brokerStopped;
+        this.limits = limits;
+    }
+
+    /** The first host stays, because it belongs to the adapter that stops last. */
+    public synchronized void runIn(TransactionHost server) {
+        if (host == null) {
+            host = server;
+        }
+    }
+
+    boolean isStopping() {
+        TransactionHost server = host;
+        return server != null && server.isStopping();
+    }
+
+    /**
+     * @param timeout the transaction's timeout, which is also how long to wait for an unknown outcome
+     * @param commit commits the branch's unit
+     */
+    CommitOutcome commit(VpnAccess access, Branch branch, Duration timeout, Supplier<CommitOutcome> commit) {
+        CommitTicket last = idle.pollFirst();
+        CommitTicket ticket = (last == null ? new CommitTicket(channels.nextLong(), 0) : last).next(clock.millis());
+        branch.unit().ticket(ticket);
+        CommitOutcome outcome = commit.get();
+        if (outcome instanceof Unknown interruption) {
+            outcome = resolve(access, ticket, Math.max(polls(timeout), polls(limits.leastWait())), outcome);
+            if (outcome instanceof Rejected) {
+                outcome = new Rejected(ErrorCode.NOT_STORED, "cancelled after an interruption: " + interruption.text());
+            }
+        }
+        TransactionHost server = host;
+        if (!(outcome instanceof Unknown unknown)) {
+            idle.addFirst(ticket);
+        } else if (server != null) {
+            server.outcomeUnknown(access.name(), branch.id().id(), unknown.text());
+        }
+        return outcome;
+    }
+
+    private CommitOutcome resolve(VpnAccess access, CommitTicket ticket, long maxPolls, CommitOutcome unknown) {
+        boolean interrupted = false;
+        long pollsLeft = maxPolls;
+        CompletableFuture<CommitOutcome> answer = ask(access, ticket);
+        try {
+            while (pollsLeft-- > 0 && !brokerStopped.getAsBoolean()) {
+                if (isDefinite(answer.getNow(unknown))) {
+                    break;
+                }
+                interrupted |= pause();
+                if (answer.isDone() && !isDefinite(answer.join())) {
+                    answer = ask(access, ticket);
+                }
+                if (pollsLeft % 10 == 0 && isStopping()) {
+                    pollsLeft = isUnavailable(access) ? 0 : Math.min(pollsLeft, polls(limits.stopWait()));
+                }
+            }
+            return isDefinite(answer.getNow(unknown)) ? answer.join() : unknown;
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private static CompletableFuture<CommitOutcome> ask(VpnAccess access, CommitTicket ticket) {
+        CompletableFuture<CommitOutcome> answer = new CompletableFuture<>();
+        try {
+            access.vpn().submit(WorkUnit.resolving(ticket)).whenSettled(Runnable::run, answer::complete);
+        } catch (BrokerException e) {
+            answer.complete(new Rejected(e.code(), String.valueOf(e.getMessage())));
+        } catch (RuntimeException e) {
+            answer.complete(new Unknown(e.toString()));
+        }
+        return answer;
+    }
+
+    /** Any other rejection concerns the question, not the commit. A deleted VPN keeps nothing of a commit. */
+    private static boolean isDefinite(CommitOutcome answer) {
+        return answer instanceof Stored
+                || BranchDecision.isUnknownBranch(answer)
+                || (answer instanceof Rejected rejected && rejected.code() == ErrorCode.NOT_FOUND);
+    }
+
+    private static boolean isUnavailable(VpnAccess access) {
+        try {
+            access.vpn().requireAvailable();
+            return false;
+        } catch (RuntimeException e) {
+            return true;
+        }
+    }
+
+    private static long polls(Duration wait) {
+        return wait.dividedBy(POLL_INTERVAL);
+    }
+
+    /** Returns whether the thread was interrupted. */
+    private static boolean pause() {
+        boolean interrupted = Thread.interrupted();
+        LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        return interrupted;
+    }
+}
