@@ -1,11 +1,13 @@
 package io.reprise.broker.engine.commit;
 
+import io.reprise.broker.engine.log.DelayedSlots;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Fed;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.replay.ReplayFailure;
 import java.util.EnumMap;
@@ -45,19 +47,22 @@ public final class CommitCounters {
     void committed(EntryHead head, int duplicatesInIt) {
         commits.increment();
         duplicates.add(duplicatesInIt);
-        published.add(head.messages().size());
+        int copies = DelayedSlots.copiesIn(head);
+        published.add(head.messages().size() - copies);
+        long unroutedHere = -copies;
         head.effects().forEach(this::replayed);
         long loggedHere = 0;
         long bytesHere = 0;
         for (MessageSlot slot : head.messages()) {
-            if (slot.placements().size() == (SubjectHeads.isSnapshot(slot) ? 1 : 0)) {
-                unrouted.increment();
+            if (slot.placements().size() == (slot.isPlacedOn(VpnState.SNAPSHOTS) ? 1 : 0)) {
+                unroutedHere++;
             }
             if (slot.logged()) {
                 loggedHere++;
                 bytesHere += slot.sizeBytes();
             }
         }
+        unrouted.add(unroutedHere);
         logged.add(head.lastTimeMillis(), loggedHere);
         loggedBytes.add(head.lastTimeMillis(), bytesHere);
     }

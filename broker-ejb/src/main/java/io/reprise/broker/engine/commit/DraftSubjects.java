@@ -2,6 +2,7 @@ package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.engine.commit.SubjectHeads.Head;
 import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.DelayedSlots;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.log.MessageSlot;
@@ -21,6 +22,7 @@ public final class DraftSubjects {
     private final SubjectHeads heads;
     private final VpnState state;
     private final Map<String, Head> changed = new HashMap<>(4);
+    private long delayedBytes;
 
     DraftSubjects(SubjectHeads heads, VpnState state) {
         this.heads = heads;
@@ -30,9 +32,7 @@ public final class DraftSubjects {
     /** Where a message goes: its endpoints, and if it is guaranteed and retained it becomes its subject's snapshot. */
     public static List<Placement> placements(Planned.Accepted accepted) {
         Message message = accepted.message().message();
-        if (!message.retained()
-                || !message.deliveryMode().isGuaranteed()
-                || message.topic().isQueueTopic()) {
+        if (!message.becomesSnapshot() || !message.deliveryMode().isGuaranteed()) {
             return accepted.placements();
         }
         List<Placement> placements = new ArrayList<>(accepted.placements());
@@ -51,11 +51,16 @@ public final class DraftSubjects {
         return here != null ? here : heads.of(subject);
     }
 
-    /** Gives a message, which has its id, its place on its subject; the snapshot it replaces goes. */
+    /** Gives a message, which has its id, its place on its subject, unless it must wait for its delivery time. It may replace a snapshot. */
     public MessageSlot place(MessageSlot slot, Draft draft) {
         boolean snapshot = SubjectHeads.isSnapshot(slot);
         if (!SubjectHeads.isOnSubject(slot) || slot.direct() && !snapshot) {
             return slot;
+        }
+        if (slot.deliveryTimeMillis() > draft.nowMillis()
+                && heads.delayed.hasRoomFor(delayedBytes + DelayedQuota.charge(slot))) {
+            delayedBytes += DelayedQuota.charge(slot);
+            return DelayedSlots.delayed(slot);
         }
         Head before = head(slot.topic());
         MessageSlot placed = slot.direct() ? slot : slot.onSubject(before.next(slot.msgId()));

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.commit;
 
+import io.reprise.broker.engine.log.DelayedSlots;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.VpnState;
@@ -17,6 +18,8 @@ import java.util.Map;
 public final class SubjectHeads {
     /** So many without a snapshot are remembered: whoever puts ids into topics makes any number of subjects. */
     private static final int MAX_WITHOUT_SNAPSHOT = 200_000;
+
+    final DelayedQuota delayed = new DelayedQuota();
 
     private final Map<String, Head> withSnapshot = new HashMap<>();
     /** The longest ago published to first. */
@@ -59,14 +62,14 @@ public final class SubjectHeads {
         return !topic.startsWith(TopicName.QUEUE_PREFIX);
     }
 
-    /** Whether a message is on a subject in its own right: neither sent to a queue, nor moved or copied. */
+    /** Whether a message is on a subject in its own right: not sent to a queue, moved, copied or still delayed. */
     public static boolean isOnSubject(MessageSlot slot) {
-        return slot.alias() == null && isSubject(slot.topic());
+        return slot.alias() == null && isSubject(slot.topic()) && !DelayedSlots.isDelayed(slot);
     }
 
     /** Whether a message is placed as its subject's snapshot. */
     public static boolean isSnapshot(MessageSlot slot) {
-        return slot.isPlacedOn(VpnState.SNAPSHOTS);
+        return DelayedSlots.isSnapshot(slot);
     }
 
     Head of(String subject) {
@@ -88,6 +91,7 @@ public final class SubjectHeads {
 
     /** An entry is on disk. */
     void committed(EntryHead head) {
+        delayed.committed(head);
         for (MessageSlot slot : head.messages()) {
             if (isOnSubject(slot) && (!slot.direct() || isSnapshot(slot))) {
                 put(slot.topic(), of(slot.topic()).after(slot));
@@ -116,7 +120,7 @@ public final class SubjectHeads {
     /** Forgets subjects that have no snapshot and were not published to since then, milliseconds of the epoch. */
     void forgetOlderThan(long millis, VpnState state) {
         withoutSnapshot.values().removeIf(head -> head.positionMillis() < millis);
-        if (withSnapshot.size() == state.snapshots().messages()) {
+        if (withSnapshot.size() + delayed.messages() == state.snapshots().messages()) {
             return; // each still has its snapshot
         }
         withSnapshot

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.engine.live.LiveFeed;
+import io.reprise.broker.engine.log.DelayedSlots;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
@@ -11,8 +12,9 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.store.LogEntry;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,15 +113,14 @@ final class SubjectRecovery {
 
     /** Snapshots in entries before; how many. */
     private long scattered(long beforeCommitNo) {
-        List<Long> commitNos = new ArrayList<>();
-        long[] last = {0};
+        Set<Long> sorted = new TreeSet<>();
         state.snapshots().forEach((lane, msgId) -> {
             EntryIndex.Location at = state.entries().find(msgId);
-            if (at.exists() && at.commitNo() < beforeCommitNo && at.commitNo() != last[0]) {
-                last[0] = at.commitNo();
-                commitNos.add(at.commitNo());
+            if (at.exists() && at.commitNo() < beforeCommitNo) {
+                sorted.add(at.commitNo());
             }
         });
+        List<Long> commitNos = List.copyOf(sorted);
         long[] told = {0};
         int done = 0;
         while (done < commitNos.size()) {
@@ -142,6 +143,9 @@ final class SubjectRecovery {
                 heads.recovered(slot, snapshot, kept);
                 live.recovered(slot, snapshot, kept);
                 snapshots += snapshot ? 1 : 0;
+            } else if (DelayedSlots.isDelayed(slot) && state.snapshots().contains(slot.msgId())) {
+                heads.delayed.add(slot);
+                live.recovered(slot, false, false);
             }
         }
         return snapshots;

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.duty;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.DelayedSlots;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.VpnState;
@@ -54,7 +55,9 @@ public final class SnapshotSweeper implements Duty {
         List<Long> oldest = core.atBoundary(state -> {
             List<Long> ids = new ArrayList<>();
             for (int lane : state.snapshots().laneNumbers()) {
-                state.snapshots().forEachInLane(lane, 0, msgId -> ids.add(msgId) && ids.size() < BATCH);
+                if (lane != DelayedSlots.LANE) {
+                    state.snapshots().forEachInLane(lane, 0, msgId -> ids.add(msgId) && ids.size() < BATCH);
+                }
             }
             return ids;
         });

@@ -24,12 +24,14 @@ record Beginning(List<Chosen> messages, @Nullable Boolean recovery, long covers)
      *
      * @param msgId where it is on disk; 0 if it is not: then it is {@code held}
      * @param takenInMillis from when its time counts
+     * @param expirationMillis when its time to live ends; 0 if never
      * @param single whether no other snapshot is read with it, so that reading ahead would not help
      */
     record Snapshot(
             Subject subject,
             long msgId,
             long takenInMillis,
+            long expirationMillis,
             @Nullable Content held,
             SubjectPosition head,
             boolean single)
@@ -41,6 +43,7 @@ record Beginning(List<Chosen> messages, @Nullable Boolean recovery, long covers)
                     subject,
                     subject.snapshotMsgId,
                     subject.snapshotMillis,
+                    subject.snapshotExpirationMillis,
                     isOnDisk ? null : content,
                     subject.head,
                     single);

@@ -5,6 +5,7 @@ import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -35,19 +36,21 @@ final class Beginnings {
             subjects.history().bound(subject, limits);
         }
         if (start instanceof LiveStart.AfterPosition after) {
-            List<Chosen> missed = missed(matching, after.position());
+            List<Chosen> missed = missed(matching, after.position(), nowMillis);
             return recovery(missed, matching, lastMsgId, limits, nowMillis);
         }
         if (start instanceof LiveStart.AfterMessage after) {
-            List<Chosen> missed = missed(matching, after.msgId(), lastMsgId);
+            // Temporary topics have no history, and leave no trace of what was missed.
+            boolean reserved = filters.stream().anyMatch(filter -> filter.text().startsWith(TopicName.RESERVED_PREFIX));
+            List<Chosen> missed = reserved ? null : missed(matching, after.msgId(), lastMsgId, nowMillis);
             return recovery(missed, matching, lastMsgId, limits, nowMillis);
         }
         int newest = start instanceof LiveStart.History history ? history.newest() : 0;
         List<Chosen> chosen = new ArrayList<>();
         for (Subject subject : matching) {
-            if (newest > 0 && subject.keptCount() > 0) {
-                addKept(chosen, subject, Math.max(0, subject.keptCount() - newest), LiveMessageType.HISTORICAL);
-            } else {
+            int before = chosen.size();
+            addKept(chosen, subject, startOfNewest(subject, newest, nowMillis), LiveMessageType.HISTORICAL, nowMillis);
+            if (chosen.size() == before) {
                 addSnapshot(chosen, subject, matching.size() == 1, limits, nowMillis);
             }
         }
@@ -69,7 +72,7 @@ final class Beginnings {
     }
 
     /** What came after a place of the one subject; null if not all of it is there, or that can't be known. */
-    private static @Nullable List<Chosen> missed(Collection<Subject> matching, SubjectPosition after) {
+    private static @Nullable List<Chosen> missed(Collection<Subject> matching, SubjectPosition after, long nowMillis) {
         List<Chosen> chosen = new ArrayList<>();
         for (Subject subject : matching) {
             SubjectPosition head = subject.head;
@@ -77,13 +80,14 @@ final class Beginnings {
             if (!subject.isHeadSure || head.epoch() != after.epoch() || wanted < 0 || wanted > subject.keptCount()) {
                 return null;
             }
-            addKept(chosen, subject, subject.keptCount() - (int) wanted, LiveMessageType.RECOVERED);
+            addKept(chosen, subject, subject.keptCount() - (int) wanted, LiveMessageType.RECOVERED, nowMillis);
         }
         return matching.isEmpty() ? null : chosen;
     }
 
     /** What came after a message of the VPN, in order; null if not all of it is there. */
-    private @Nullable List<Chosen> missed(Collection<Subject> matching, long afterMsgId, long lastMsgId) {
+    private @Nullable List<Chosen> missed(
+            Collection<Subject> matching, long afterMsgId, long lastMsgId, long nowMillis) {
         if (afterMsgId > lastMsgId || afterMsgId < subjects.forgottenThroughMsgId()) {
             return null;
         }
@@ -94,23 +98,39 @@ final class Beginnings {
             }
             KeptRing kept = subject.kept;
             for (int i = subject.keptCount() - 1; kept != null && i >= 0 && kept.msgId(i) > afterMsgId; i--) {
-                chosen.add(new Beginning.Kept(LiveMessageType.RECOVERED, kept.msgId(i), subject.head));
+                if (!kept.isExpired(i, nowMillis)) {
+                    chosen.add(new Beginning.Kept(LiveMessageType.RECOVERED, kept.msgId(i), subject.head));
+                }
             }
         }
         chosen.sort(Comparator.comparingLong(Beginning.Kept::msgId));
         return new ArrayList<>(chosen);
     }
 
-    private static void addKept(List<Chosen> chosen, Subject subject, int from, LiveMessageType type) {
+    /** Returns the index from which the history has the wanted number of messages that have not expired, or 0. */
+    private static int startOfNewest(Subject subject, int wanted, long nowMillis) {
+        KeptRing kept = subject.kept;
+        int from = subject.keptCount();
+        int found = 0;
+        while (kept != null && from > 0 && found < wanted) {
+            from--;
+            found += kept.isExpired(from, nowMillis) ? 0 : 1;
+        }
+        return from;
+    }
+
+    private static void addKept(List<Chosen> chosen, Subject subject, int from, LiveMessageType type, long nowMillis) {
         KeptRing kept = subject.kept;
         for (int i = from; kept != null && i < kept.size(); i++) {
-            chosen.add(new Beginning.Kept(type, kept.msgId(i), subject.head));
+            if (!kept.isExpired(i, nowMillis)) {
+                chosen.add(new Beginning.Kept(type, kept.msgId(i), subject.head));
+            }
         }
     }
 
     private static void addSnapshot(
             List<Chosen> chosen, Subject subject, boolean single, LiveLimits limits, long nowMillis) {
-        if (subject.hasVisibleSnapshot() && !limits.isSnapshotExpired(subject.snapshotMillis, nowMillis)) {
+        if (subject.servesSnapshot(limits, nowMillis)) {
             chosen.add(Beginning.Snapshot.of(subject, single));
         }
     }

@@ -18,6 +18,7 @@ final class Content {
     private final boolean guaranteed;
     private final SubjectPosition position;
     private final long takenInMillis;
+    private final long expirationMillis;
     private final int sizeBytes;
     private volatile long msgId;
     private byte @Nullable [] encoded;
@@ -28,6 +29,7 @@ final class Content {
             boolean guaranteed,
             SubjectPosition position,
             long takenInMillis,
+            long expirationMillis,
             int sizeBytes,
             byte @Nullable [] encoded,
             @Nullable Message message) {
@@ -35,6 +37,7 @@ final class Content {
         this.guaranteed = guaranteed;
         this.position = position;
         this.takenInMillis = takenInMillis;
+        this.expirationMillis = expirationMillis;
         this.sizeBytes = sizeBytes;
         this.encoded = encoded;
         this.message = message;
@@ -54,14 +57,15 @@ final class Content {
                 !slot.direct(),
                 slot.subject(),
                 slot.spooledTimeMillis(),
+                slot.senderExpirationMillis(),
                 slot.sizeBytes(),
                 atHand ? Arrays.copyOfRange(body, from, to) : null,
                 null);
     }
 
     /** Of a message that is in memory only, so far. */
-    static Content direct(Message message, SubjectPosition position, long takenInMillis) {
-        return new Content(0, false, position, takenInMillis, message.sizeBytes(), null, message);
+    static Content direct(Message message, SubjectPosition position, long takenInMillis, long expirationMillis) {
+        return new Content(0, false, position, takenInMillis, expirationMillis, message.sizeBytes(), null, message);
     }
 
     private static Content stored(StoredContent stored) {
@@ -71,6 +75,7 @@ final class Content {
                 !slot.direct(),
                 slot.subject(),
                 slot.spooledTimeMillis(),
+                slot.senderExpirationMillis(),
                 slot.sizeBytes(),
                 stored.content(),
                 null);
@@ -91,6 +96,11 @@ final class Content {
 
     long takenInMillis() {
         return takenInMillis;
+    }
+
+    /** 0 if it never expires. */
+    long expirationMillis() {
+        return expirationMillis;
     }
 
     /** As quotas count it. */
@@ -143,7 +153,10 @@ final class Content {
     }
 
     LiveMessage asLive(Message read, SubjectPosition head) {
-        return new LiveMessage(read, guaranteed, position, head, takenInMillis);
+        // The time to live runs from the arrival, which is earlier than takenInMillis after a delay or an XA prepare.
+        long arrivalMillis =
+                expirationMillis == 0 ? takenInMillis : Math.min(takenInMillis, expirationMillis - read.ttlMillis());
+        return new LiveMessage(read, guaranteed, position, head, arrivalMillis);
     }
 
     /** Whether it is a direct message that deletes its subject's snapshot. */

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /** The newest messages of a subject that are kept, oldest first, with nothing missing between them. The loop's alone. */
 final class KeptRing {
-    /** Of each message: its id, when it was taken in, its size. */
+    /** Of each message: its id, when it was taken in, and its size with its lifetime in the upper half. */
     private static final int COLUMNS = 3;
 
     private long[] cells = new long[COLUMNS];
@@ -36,6 +36,19 @@ final class KeptRing {
         cells[place] = msgId;
         cells[place + 1] = takenInMillis;
         cells[place + 2] = sizeBytes;
+    }
+
+    /** Sets when the newest message expires; 0 if never. A lifetime that does not fit an int outlasts any history. */
+    void expireNewestAt(long expirationMillis) {
+        if (expirationMillis != 0) {
+            long lifetimeMillis = Math.max(0, expirationMillis - takenInMillis(size - 1));
+            cells[place(size - 1) + 2] |= (Math.min(lifetimeMillis, Integer.MAX_VALUE) + 1) << Integer.SIZE;
+        }
+    }
+
+    boolean isExpired(int index, long nowMillis) {
+        long lifetimeAndOne = cells[place(index) + 2] >>> Integer.SIZE;
+        return lifetimeAndOne != 0 && nowMillis - takenInMillis(index) >= lifetimeAndOne - 1;
     }
 
     void removeFirst() {

@@ -5,6 +5,7 @@ import io.reprise.broker.engine.live.Beginning.Chosen;
 import io.reprise.broker.engine.live.Beginning.Kept;
 import io.reprise.broker.engine.live.Beginning.Snapshot;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.live.LiveEvent.Received;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveMessageType;
@@ -38,6 +39,9 @@ final class LiveReading {
         Snapshot snapshot = (Snapshot) chosen;
         try {
             LiveMessage message = message(snapshot);
+            if (message != null && !isDeliverable(message)) {
+                return null;
+            }
             if (message != null) {
                 counters.snapshotsServed.increment();
                 return received(LiveMessageType.SNAPSHOT, message, 0, OptionalLong.empty());
@@ -74,11 +78,25 @@ final class LiveReading {
     }
 
     private boolean isExpired(Snapshot snapshot) {
-        return limits.get()
-                .isSnapshotExpired(snapshot.takenInMillis(), parts.clock().millis());
+        long nowMillis = parts.clock().millis();
+        return limits.get().isSnapshotExpired(snapshot.takenInMillis(), nowMillis)
+                || Expiry.hasPassed(snapshot.expirationMillis(), nowMillis);
     }
 
-    private Received received(Kept kept) {
+    /** Returns whether a message is due and has not expired. The content decides, as the log's heads of older releases may not say. */
+    boolean isDeliverable(LiveMessage live) {
+        long nowMillis = parts.clock().millis();
+        return live.message().deliveryTimeMillis() <= nowMillis
+                && !Expiry.hasPassed(live.expirationMillis(), nowMillis);
+    }
+
+    boolean isExpired(Update update) {
+        long expirationMillis = update.content().expirationMillis();
+        return expirationMillis != 0
+                && Expiry.hasPassed(expirationMillis, parts.clock().millis());
+    }
+
+    private @Nullable Received received(Kept kept) {
         LiveMessage message;
         try {
             Content content = Content.of(parts.reader().read(kept.msgId()));
@@ -90,6 +108,9 @@ final class LiveReading {
         if (message == null) {
             throw new BrokenStreamException(
                     "message " + kept.msgId() + " was evicted from the history before it was read", null);
+        }
+        if (Expiry.hasPassed(message.expirationMillis(), parts.clock().millis())) {
+            return null;
         }
         counters.historyHits.increment();
         boolean isRecovered = kept.type() == LiveMessageType.RECOVERED;

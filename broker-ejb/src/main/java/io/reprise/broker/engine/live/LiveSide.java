@@ -3,6 +3,7 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.engine.client.ClientTally;
 import io.reprise.broker.engine.live.Beginning.Chosen;
 import io.reprise.broker.engine.live.LiveStore.DirectSnapshot;
+import io.reprise.broker.engine.log.DelayedSlots;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
@@ -10,6 +11,7 @@ import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.traffic.Meter;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveRequest;
@@ -25,6 +27,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -41,12 +44,15 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
     /** How often a snapshot is looked for again that is replaced while it is read. */
     private static final int SNAPSHOT_ATTEMPTS = 10;
 
+    private static final int EXPIRY_BATCH = 1_000;
+
     private final LiveParts parts;
     private final LiveCounters counters = new LiveCounters();
     private final Inbox inbox;
     private final LiveLoop loop;
     private final LiveState state;
     private final LiveReading reading;
+    private final DelayedMessages delayed;
     private final StreamHost host = new Host();
     private volatile LiveFigures figures = LiveFigures.NOTHING;
     private volatile @Nullable String endReason;
@@ -62,6 +68,7 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
         this.reading = new LiveReading(parts, counters, limits);
         this.state = new LiveState(counters, limits, parts.clock(), this::signal);
         this.loop = new LiveLoop(inbox, parts.executor(), state::hear, this::measure);
+        this.delayed = new DelayedMessages(parts, this::handDelayed);
     }
 
     private void signal(Subscriber stream) {
@@ -76,6 +83,13 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
 
     @Override
     public void recovered(MessageSlot slot, boolean snapshot, boolean kept) {
+        if (DelayedSlots.isDelayed(slot)) {
+            delayed.add(slot);
+            return;
+        }
+        if (!snapshot && TopicName.isTemporary(slot.topic())) {
+            return;
+        }
         loop.ask(() -> {
             state.recovered(slot, snapshot, kept);
             return true;
@@ -88,6 +102,7 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
             state.recoveredThrough(lastMsgId);
             return true;
         });
+        delayed.releaseDue();
     }
 
     @Override
@@ -95,6 +110,16 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
         if (concernsSubjects(head)) {
             inbox.entry(head, body);
             loop.wake();
+        }
+        boolean anyDelayed = false;
+        for (MessageSlot slot : head.messages()) {
+            if (DelayedSlots.isDelayed(slot)) {
+                delayed.add(slot);
+                anyDelayed = true;
+            }
+        }
+        if (anyDelayed) {
+            delayed.releaseDue();
         }
     }
 
@@ -115,7 +140,10 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
     @Override
     public void retransmitted(Message message) {
         long now = parts.clock().millis();
-        loop.put(() -> state.retransmitted(message, now));
+        // A duplicate that is not due yet is dropped; its original still waits.
+        if (message.deliveryTimeMillis() <= now) {
+            loop.put(() -> state.retransmitted(message, now));
+        }
     }
 
     @Override
@@ -185,8 +213,22 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
     }
 
     private void hand(Message direct) {
-        inbox.direct(direct, parts.clock().millis());
-        loop.wake();
+        long now = parts.clock().millis();
+        if (direct.deliveryTimeMillis() <= now) {
+            inbox.direct(direct, now);
+            loop.wake();
+        } else if (delayed.add(direct, now)) {
+            delayed.releaseDue();
+        } else {
+            counters.intakeDiscards.increment();
+        }
+    }
+
+    private void handDelayed(DelayedMessages.Direct due) {
+        long now = parts.clock().millis();
+        if (!Expiry.hasPassed(Expiry.of(due.arrivalMillis(), due.message().ttlMillis()), now)) {
+            loop.put(() -> state.direct(due.message(), now, due.arrivalMillis()));
+        }
     }
 
     /** Direct messages published. */
@@ -211,6 +253,7 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
     public void end(String reason) {
         if (endReason == null) {
             endReason = reason;
+            delayed.end();
             loop.ask(() -> {
                 state.end(reason);
                 return true;
@@ -226,6 +269,9 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
         for (int attempt = 0; attempt < SNAPSHOT_ATTEMPTS; attempt++) {
             Optional<Beginning.Snapshot> found = loop.ask(() -> Optional.ofNullable(state.snapshot(subject.text())));
             LiveMessage message = found.isEmpty() ? null : reading.message(found.get());
+            if (message != null && !reading.isDeliverable(message)) {
+                return Optional.empty();
+            }
             if (message != null) {
                 counters.snapshotsServed.increment();
                 return Optional.of(message);
@@ -292,12 +338,20 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
         loop.put(() -> state.settled(isWritten));
     }
 
-    /** Lets go what has become too old. Called every now and then; it is never served anyway. */
+    /** Removes what is too old or has expired, which is never served anyway, and retries delayed messages. Blocks for the database. */
     public void age() {
         loop.ask(() -> {
             state.age();
             return true;
         });
+        delayed.releaseDue();
+        boolean more = true;
+        while (more) {
+            Map<String, Long> expired = loop.ask(
+                    () -> state.subjects().snapshots().expired(parts.clock().millis(), EXPIRY_BATCH));
+            more = !expired.isEmpty()
+                    && parts.store().expireSnapshots(expired).await().orThrow().messages() > 0;
+        }
     }
 
     @Override
@@ -315,6 +369,11 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
         @Override
         public LiveEvent.Received read(Update update, long discardedBefore) {
             return reading.read(update, discardedBefore);
+        }
+
+        @Override
+        public boolean isExpired(Update update) {
+            return reading.isExpired(update);
         }
 
         @Override

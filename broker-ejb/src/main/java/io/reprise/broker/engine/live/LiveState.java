@@ -1,17 +1,20 @@
 package io.reprise.broker.engine.live;
 
 import io.reprise.broker.engine.live.LiveStore.DirectSnapshot;
+import io.reprise.broker.engine.log.DelayedSlots;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.match.EndpointIds;
 import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +77,7 @@ final class LiveState {
         } else if (heard instanceof Heard.Direct direct) {
             Message message = direct.message();
             if (message != null) {
-                direct(message, direct.takenInMillis());
+                direct(message, direct.takenInMillis(), direct.takenInMillis());
             }
         } else if (heard instanceof Heard.Task task) {
             task.work().run();
@@ -122,9 +125,14 @@ final class LiveState {
             unwritten.forget(known);
         }
         Content inMemory = content != null && isSnapshot && content.isInMemory() ? content : null;
-        subjects.committed(slot, isSnapshot, inMemory, limits, now);
+        // Any client may send to a temporary topic, so its messages must not evict the history.
+        if (!TopicName.isTemporary(slot.topic())) {
+            subjects.committed(slot, isSnapshot, inMemory, limits, now);
+        }
         lastMsgId = slot.msgId();
-        if (content != null && !receivers.isEmpty()) {
+        if (Subjects.isEarly(slot, now)) {
+            subscriptions.forEach(receivers, this::reportGap);
+        } else if (content != null && !receivers.isEmpty()) {
             counters.demoted.increment();
             Update update = new Update(++lastOrder, slot.topic(), content, slot.subject(), slot.msgId());
             subscriptions.forEach(
@@ -148,18 +156,19 @@ final class LiveState {
     }
 
     static boolean isSnapshot(MessageSlot slot) {
-        return slot.isPlacedOn(VpnState.SNAPSHOTS);
+        return DelayedSlots.isSnapshot(slot);
     }
 
     // ---- direct messages ----
 
-    private void direct(Message message, long takenInMillis) {
+    /** @param arrivalMillis from when its time to live runs; earlier than {@code takenInMillis} if it was delayed */
+    void direct(Message message, long takenInMillis, long arrivalMillis) {
         String topic = message.topic().text();
         Subject known = subjects.known(topic);
         SubjectPosition head = known != null && known.isHeadSure ? known.head : SubjectPosition.NONE;
-        Content content = Content.direct(message, head, takenInMillis);
+        Content content = Content.direct(message, head, takenInMillis, Expiry.of(arrivalMillis, message.ttlMillis()));
         EndpointIds receivers = receivers(topic, known);
-        if (message.retained()) {
+        if (message.becomesSnapshot()) {
             Subject subject = subjects.retained(topic, content, settings.get());
             unwritten.add(subject, content, message, lastMsgId);
         }
@@ -172,7 +181,8 @@ final class LiveState {
     /** A message published once more: without a number, and for those only who take what comes [spec 3]. */
     void retransmitted(Message message, long takenInMillis) {
         String topic = message.topic().text();
-        Content content = Content.direct(message, SubjectPosition.NONE, takenInMillis);
+        Content content = Content.direct(
+                message, SubjectPosition.NONE, takenInMillis, Expiry.of(takenInMillis, message.ttlMillis()));
         Update update = new Update(++lastOrder, topic, content, SubjectPosition.NONE, lastMsgId);
         subscriptions.forEach(receivers(topic, subjects.known(topic)), stream -> {
             if (stream.wantsRetransmissions()) {
@@ -256,6 +266,13 @@ final class LiveState {
         }
     }
 
+    /** A tap makes no promise about gaps. */
+    private void reportGap(Subscriber stream) {
+        if (!(stream instanceof Tap)) {
+            end(stream, "missed a delayed message: the VPN's limit for delayed messages is reached");
+        }
+    }
+
     /** A tap drops messages instead of ending, and may not even want this one. */
     private void offerLate(Subscriber stream, Update update) {
         if (stream instanceof Tap) {
@@ -304,10 +321,9 @@ final class LiveState {
     /** A subject's snapshot; null if there is none. */
     Beginning.@Nullable Snapshot snapshot(String topic) {
         Subject subject = subjects.known(topic);
-        boolean isThere = subject != null
-                && subject.hasVisibleSnapshot()
-                && !settings.get().isSnapshotExpired(subject.snapshotMillis, clock.millis());
-        return subject != null && isThere ? Beginning.Snapshot.of(subject, true) : null;
+        return subject != null && subject.servesSnapshot(settings.get(), clock.millis())
+                ? Beginning.Snapshot.of(subject, true)
+                : null;
     }
 
     /**

@@ -6,6 +6,8 @@ import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.List;
+import java.util.Map;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 
 /** What the live side wants done to the log. Thread-safe. */
@@ -30,8 +32,20 @@ public interface LiveStore {
      * @param position that of the newest guaranteed message before it
      * @param afterMsgId the newest message of the VPN before it, as {@link LiveFeed#committed} told
      * @param takenInMillis milliseconds of the epoch
+     * @param expirationMillis milliseconds of the epoch; 0 if it never expires
      */
-    record DirectSnapshot(Message message, SubjectPosition position, long afterMsgId, long takenInMillis) {}
+    record DirectSnapshot(
+            Message message, SubjectPosition position, long afterMsgId, long takenInMillis, long expirationMillis) {}
+
+    /** Removes snapshots that have expired, unless they were replaced meanwhile. The outcome has their number. */
+    PendingOutcome expireSnapshots(Map<String, Long> msgIdsBySubject);
+
+    /**
+     * Publishes stored delayed messages on their subjects, in this order. Does not block, and may be repeated for the same ids.
+     *
+     * @param done gets how many ids from the start of the list no longer wait; 0 after a failure
+     */
+    void publishDelayed(List<Long> msgIds, IntConsumer done);
 
     /** Takes away the snapshot of a subject; the outcome tells how many there were on disk: 0 or 1. */
     PendingOutcome delete(String subject);

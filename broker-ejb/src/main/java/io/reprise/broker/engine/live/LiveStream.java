@@ -230,7 +230,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
             return host.read(chosen, this::laterFollows);
         }
         if (taken instanceof Update update) {
-            return host.read(update, takeDiscarded());
+            return host.isExpired(update) ? null : host.read(update, takeDiscarded());
         }
         if (taken instanceof LiveEvent.Recovered recovered) {
             host.recovered(recovered.complete());

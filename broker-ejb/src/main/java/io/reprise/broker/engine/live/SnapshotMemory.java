@@ -1,8 +1,14 @@
 package io.reprise.broker.engine.live;
 
+import io.reprise.broker.model.live.Expiry;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +20,11 @@ final class SnapshotMemory {
     private final SnapshotIds ids = new SnapshotIds();
     /** For who looks for them by name. */
     private final NavigableMap<String, Subject> byTopic = new TreeMap<>();
+
+    /** The snapshots that have a time to live. */
+    private final NavigableSet<Subject> byExpiration =
+            new TreeSet<>(Comparator.<Subject>comparingLong(subject -> subject.snapshotExpirationMillis)
+                    .thenComparing(subject -> subject.topic));
 
     private @Nullable Subject oldest;
     private @Nullable Subject newest;
@@ -58,13 +69,23 @@ final class SnapshotMemory {
      * @param msgId 0 if it is not on disk
      * @param content null if it is on disk only
      */
-    void put(Subject subject, long msgId, long takenInMillis, @Nullable Content content, LiveLimits limits) {
+    void put(
+            Subject subject,
+            long msgId,
+            long takenInMillis,
+            long expirationMillis,
+            @Nullable Content content,
+            LiveLimits limits) {
         if (!subject.hasSnapshot()) {
             byTopic.put(subject.topic, subject);
         }
         unlink(subject);
         subject.snapshotMsgId = msgId;
         subject.snapshotMillis = takenInMillis;
+        subject.snapshotExpirationMillis = expirationMillis;
+        if (expirationMillis != 0) {
+            byExpiration.add(subject);
+        }
         if (content != null) {
             subject.content = content;
             inMemory++;
@@ -102,6 +123,20 @@ final class SnapshotMemory {
             gone.accept(next);
             next = newer;
         }
+    }
+
+    /** Returns the ids of stored snapshots whose time to live has ended, by subject. They stay until the log has removed them. */
+    Map<String, Long> expired(long nowMillis, int limit) {
+        Map<String, Long> expired = new HashMap<>();
+        for (Subject subject : byExpiration) {
+            if (!Expiry.hasPassed(subject.snapshotExpirationMillis, nowMillis) || expired.size() == limit) {
+                break;
+            }
+            if (subject.snapshotMsgId != 0) {
+                expired.put(subject.topic, subject.snapshotMsgId);
+            }
+        }
+        return expired;
     }
 
     void bound(LiveLimits limits) {
@@ -144,6 +179,9 @@ final class SnapshotMemory {
             return;
         }
         count--;
+        if (subject.snapshotExpirationMillis != 0) {
+            byExpiration.remove(subject);
+        }
         if (nextToLeave == subject) {
             nextToLeave = subject.newerSnapshot;
         }

@@ -22,6 +22,9 @@ interface StreamHost {
      */
     LiveEvent.Received read(Update update, long discardedBefore);
 
+    /** Returns whether a live message has expired, and must be skipped. */
+    boolean isExpired(Update update);
+
     /** Counts a recovery. */
     void recovered(boolean isComplete);
 

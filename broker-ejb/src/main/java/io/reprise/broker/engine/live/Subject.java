@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.live;
 
 import io.reprise.broker.engine.match.EndpointIds;
+import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.live.SubjectPosition;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,9 @@ final class Subject {
 
     long snapshotMillis;
 
+    /** When the snapshot's time to live ends; 0 if never. */
+    long snapshotExpirationMillis;
+
     /** The snapshot, if it is in memory. One that is not on disk is. */
     volatile @Nullable Content content;
 
@@ -55,6 +59,12 @@ final class Subject {
     boolean hasVisibleSnapshot() {
         Content held = content;
         return held == null ? snapshotMsgId != 0 : !held.deletesSnapshot();
+    }
+
+    boolean servesSnapshot(LiveLimits limits, long nowMillis) {
+        return hasVisibleSnapshot()
+                && !limits.isSnapshotExpired(snapshotMillis, nowMillis)
+                && !Expiry.hasPassed(snapshotExpirationMillis, nowMillis);
     }
 
     int keptCount() {

@@ -72,7 +72,7 @@ final class Subjects {
     void recovered(MessageSlot slot, boolean isSnapshot, boolean isKept, LiveLimits limits, long nowMillis) {
         Subject subject = orNew(slot.topic());
         if (isSnapshot) {
-            snapshots.put(subject, slot.msgId(), slot.spooledTimeMillis(), null, limits);
+            snapshots.put(subject, slot.msgId(), slot.spooledTimeMillis(), slot.senderExpirationMillis(), null, limits);
         }
         if (isKept && isNumbered(slot)) {
             firstKeptMsgId = Math.min(firstKeptMsgId, slot.msgId());
@@ -107,7 +107,8 @@ final class Subjects {
             subject = orNew(slot.topic());
         }
         if (isSnapshot) {
-            snapshots.put(subject, slot.msgId(), slot.spooledTimeMillis(), content, limits);
+            snapshots.put(
+                    subject, slot.msgId(), slot.spooledTimeMillis(), slot.senderExpirationMillis(), content, limits);
         }
         numbered(subject, slot, limits, nowMillis);
         forgetUnlessMissed(subject);
@@ -125,13 +126,21 @@ final class Subjects {
         }
         subject.head = next;
         subject.isHeadSure = true;
+        if (isEarly(slot, nowMillis)) {
+            history.clear(subject);
+            subject.goneThroughMsgId = slot.msgId();
+            return;
+        }
         history.add(subject, slot, limits, nowMillis);
+        if (subject.kept != null) {
+            subject.kept.expireNewestAt(slot.senderExpirationMillis());
+        }
     }
 
     /** A direct retained message is its subject's snapshot. */
     Subject retained(String topic, Content content, LiveLimits limits) {
         Subject subject = orNew(topic);
-        snapshots.put(subject, 0, content.takenInMillis(), content, limits);
+        snapshots.put(subject, 0, content.takenInMillis(), content.expirationMillis(), content, limits);
         index(subject);
         return subject;
     }
@@ -187,6 +196,14 @@ final class Subjects {
             subject.goneThroughMsgId = Math.max(subject.goneThroughMsgId, throughMsgId);
             forgetUnlessMissed(subject);
         }
+    }
+
+    /**
+     * Returns whether a message took its position before its delivery time, because the delayed messages were at their limit or an older
+     * release stored it. Live subscribers cannot have it, so it is a gap.
+     */
+    static boolean isEarly(MessageSlot slot, long nowMillis) {
+        return slot.deliveryTimeMillis() > Math.max(nowMillis, slot.spooledTimeMillis());
     }
 
     /** Whether a message takes a number of its subject: it was published guaranteed, on a topic, and not moved. */

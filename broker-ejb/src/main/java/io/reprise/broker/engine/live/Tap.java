@@ -128,6 +128,9 @@ public final class Tap extends Subscriber implements LiveTap, Revocable {
         unread.removeIf(Cursor::isFinished);
         long throughOrder = unread.isEmpty() ? Long.MAX_VALUE : unread.element().order;
         for (Update next = take(throughOrder); next != null; next = take(throughOrder)) {
+            if (host.isExpired(next)) {
+                continue;
+            }
             try {
                 LiveEvent.Received received = host.read(next, 0);
                 client.handed(next.isGuaranteed());

@@ -23,7 +23,13 @@ final class WriteBehind {
         waiting.put(
                 subject,
                 new Unwritten(
-                        content, new DirectSnapshot(message, content.position(), afterMsgId, content.takenInMillis())));
+                        content,
+                        new DirectSnapshot(
+                                message,
+                                content.position(),
+                                afterMsgId,
+                                content.takenInMillis(),
+                                content.expirationMillis())));
     }
 
     /** A subject has another snapshot, or none. */

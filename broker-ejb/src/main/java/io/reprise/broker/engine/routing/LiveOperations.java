@@ -2,6 +2,7 @@ package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.client.ClientTally;
 import io.reprise.broker.engine.commit.EncodedMessage;
+import io.reprise.broker.engine.commit.SubjectHeads;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.live.LiveStore;
@@ -14,7 +15,9 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.IntConsumer;
 
 /** Takes to the committer what the live side wants of the log. Any thread; its parts are thread-safe. */
 final class LiveOperations implements LiveStore {
@@ -22,11 +25,13 @@ final class LiveOperations implements LiveStore {
     private final Acceptance acceptance;
     private final UndecidedSubjects undecided;
     private final SnapshotWriter writer;
+    private final DelayedPublisher delayed;
 
     LiveOperations(VpnCore core, Acceptance acceptance, UndecidedSubjects undecided, Executor background) {
         this.core = core;
         this.acceptance = acceptance;
         this.undecided = undecided;
+        this.delayed = new DelayedPublisher(core, background);
         this.writer = new SnapshotWriter(core.intake(), core.store(), background, core.timeoutMillis());
     }
 
@@ -41,6 +46,26 @@ final class LiveOperations implements LiveStore {
                 0,
                 draft ->
                         draft.subjects().removeSnapshot(draft.subjects().head(subject), Removal.PURGED, draft) ? 1 : 0);
+    }
+
+    @Override
+    public PendingOutcome expireSnapshots(Map<String, Long> msgIdsBySubject) {
+        return core.count(0, draft -> {
+            int removed = 0;
+            for (Map.Entry<String, Long> expired : msgIdsBySubject.entrySet()) {
+                SubjectHeads.Head head = draft.subjects().head(expired.getKey());
+                if (head.snapshotMsgId() == expired.getValue()
+                        && draft.subjects().removeSnapshot(head, Removal.EXPIRED, draft)) {
+                    removed++;
+                }
+            }
+            return removed;
+        });
+    }
+
+    @Override
+    public void publishDelayed(List<Long> msgIds, IntConsumer done) {
+        delayed.publish(msgIds, done);
     }
 
     @Override

@@ -79,7 +79,7 @@ final class SnapshotOperation extends Operation {
                 false,
                 false,
                 snapshot.takenInMillis(),
-                0,
+                snapshot.expirationMillis(),
                 snapshot.position(),
                 DraftSubjects.snapshotOnly(),
                 Acceptance.body(encoded, draft),

@@ -110,7 +110,7 @@ final class Tenure implements VpnEpoch {
         this.live = new LiveSide(new LiveParts(
                 store.vpn(),
                 core.reader(),
-                publishing.liveStore(threads.wakeUps()),
+                publishing.liveStore(threads.duties()),
                 threads.wakeUps(),
                 threads.timer(),
                 clock,

@@ -45,6 +45,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -412,6 +413,16 @@ final class LiveWorld implements LiveStore {
                 runs.execute(() -> listener.accept(outcome));
             }
         };
+    }
+
+    @Override
+    public PendingOutcome expireSnapshots(Map<String, Long> msgIdsBySubject) {
+        throw new UnsupportedOperationException("Messages in this fixture have no time to live");
+    }
+
+    @Override
+    public void publishDelayed(List<Long> msgIds, IntConsumer done) {
+        throw new UnsupportedOperationException("Messages in this fixture have no delivery time");
     }
 
     @Override

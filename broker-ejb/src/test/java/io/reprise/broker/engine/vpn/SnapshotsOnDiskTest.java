@@ -374,7 +374,7 @@ class SnapshotsOnDiskTest {
 
     private CommitOutcome store(Message direct, long afterMsgId) {
         return vpn.liveStore()
-                .ready(List.of(new DirectSnapshot(direct, SubjectPosition.NONE, afterMsgId, vpn.clock.millis())))
+                .ready(List.of(new DirectSnapshot(direct, SubjectPosition.NONE, afterMsgId, vpn.clock.millis(), 0)))
                 .store(any -> true)
                 .await();
     }

@@ -13,4 +13,9 @@ import io.reprise.broker.model.message.Message;
  * @param publishedMillis when the broker took it in, milliseconds of the epoch
  */
 public record LiveMessage(
-        Message message, boolean guaranteed, SubjectPosition position, SubjectPosition head, long publishedMillis) {}
+        Message message, boolean guaranteed, SubjectPosition position, SubjectPosition head, long publishedMillis) {
+    /** Returns when it expires, in Unix milliseconds; 0 if never. */
+    public long expirationMillis() {
+        return Expiry.of(publishedMillis, message.ttlMillis());
+    }
+}

@@ -137,6 +137,11 @@ public record Message(
         return retained && body.length == 0 && envelope != null && envelope.protocol() == Envelope.Protocol.MQTT;
     }
 
+    /** Returns whether it is retained on a topic that can have a snapshot. Queues and temporary topics have none. */
+    public boolean becomesSnapshot() {
+        return retained && !topic.isQueueTopic() && !topic.isTemporaryDestination();
+    }
+
     /** The same message in another mode. */
     public Message withDeliveryMode(DeliveryMode mode) {
         return with(mode, publisher);

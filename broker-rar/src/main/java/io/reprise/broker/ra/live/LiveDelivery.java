@@ -82,7 +82,7 @@ public final class LiveDelivery implements Delivery {
 
     @Override
     public long expirationMillis() {
-        return 0;
+        return live().expirationMillis();
     }
 
     @Override

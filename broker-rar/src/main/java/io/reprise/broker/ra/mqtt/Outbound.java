@@ -92,7 +92,7 @@ final class Outbound {
         }
         LiveMessage live = received.message();
         Routes.Match match = routes.match(live.message(), received.covers().orElseThrow());
-        if (!match.subscriptions().isEmpty() && !(live.guaranteed() && match.queued()) && !isExpired(live)) {
+        if (!match.subscriptions().isEmpty() && !(live.guaranteed() && match.queued())) {
             OutgoingPublish publish = prepare(
                     live.message(),
                     0,
@@ -156,7 +156,6 @@ final class Outbound {
         LiveMessage snapshot = first.snapshots().next();
         if (snapshot != null
                 && snapshot.message().topic().text().compareTo(first.lastTopic()) > 0
-                && !isExpired(snapshot)
                 && routes.accepts(subscription, snapshot.message())) {
             Message message = snapshot.message();
             List<Subscription> matching = List.of(subscription);
@@ -208,11 +207,6 @@ final class Outbound {
                 ref,
                 null);
         return true;
-    }
-
-    private boolean isExpired(LiveMessage live) {
-        long ttlMillis = live.message().ttlMillis();
-        return ttlMillis > 0 && context.nowMillis() - live.publishedMillis() >= ttlMillis;
     }
 
     private @Nullable OutgoingPublish prepare(

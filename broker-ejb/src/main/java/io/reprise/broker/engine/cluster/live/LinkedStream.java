@@ -4,10 +4,13 @@ import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.Queries;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.live.LiveEvent;
+import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.MalformedWireException;
+import java.time.InstantSource;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,12 +24,17 @@ final class LinkedStream implements LiveSubscription {
     private final long id;
     private final Runnable ready;
     private final Runnable release;
+    private final InstantSource clock;
     private final Queue<LiveEvent> fetched = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean fetchDue = new AtomicBoolean();
     private volatile @Nullable BrokerException end;
     private volatile boolean closed;
 
-    LinkedStream(Link link, long id, Runnable ready, Runnable release) {
+    /** Losses reported with expired messages, to be reported with the next message. Used only by the polling thread. */
+    private long discarded;
+
+    LinkedStream(Link link, long id, Runnable ready, Runnable release, InstantSource clock) {
+        this.clock = clock;
         this.link = link;
         this.id = id;
         this.ready = ready;
@@ -53,6 +61,25 @@ final class LinkedStream implements LiveSubscription {
 
     @Override
     public @Nullable LiveEvent poll() {
+        LiveEvent event = next();
+        while (event instanceof LiveEvent.Received received && isExpired(received.message())) {
+            discarded += received.discardedBefore();
+            event = next();
+        }
+        if (discarded > 0 && event instanceof LiveEvent.Received received) {
+            event = new LiveEvent.Received(
+                    received.type(), received.message(), received.discardedBefore() + discarded, received.covers());
+            discarded = 0;
+        }
+        return event;
+    }
+
+    /** A message can expire after the owner has sent it. */
+    private boolean isExpired(LiveMessage message) {
+        return Expiry.hasPassed(message.expirationMillis(), clock.millis());
+    }
+
+    private @Nullable LiveEvent next() {
         if (fetched.isEmpty() && !isEnded() && fetchDue.getAndSet(false)) {
             fetch();
         }

@@ -4,6 +4,7 @@ import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.LinkHandler;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.message.WireReader;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,16 +14,18 @@ import java.util.function.LongFunction;
 /** The caller's end of a link: passes the owner's signals to this node's streams. Thread-safe. */
 final class LinkedStreams implements LinkHandler {
     private final Link link;
+    private final InstantSource clock;
     private final AtomicLong lastId = new AtomicLong();
     private final Map<Long, LinkedStream> streams = new ConcurrentHashMap<>();
 
-    LinkedStreams(Link link) {
+    LinkedStreams(Link link, InstantSource clock) {
+        this.clock = clock;
         this.link = link;
     }
 
     LinkedStream open(Runnable ready, LongFunction<LiveCall> request) {
         long id = lastId.incrementAndGet();
-        LinkedStream stream = new LinkedStream(link, id, ready, () -> release(id));
+        LinkedStream stream = new LinkedStream(link, id, ready, () -> release(id), clock);
         // Registered first, because a signal can overtake the answer.
         streams.put(id, stream);
         try {

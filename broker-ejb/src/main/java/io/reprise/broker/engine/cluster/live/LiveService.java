@@ -5,9 +5,16 @@ import io.reprise.broker.engine.cluster.LinkHandler;
 import io.reprise.broker.engine.cluster.LinkService;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.vpn.Broker;
+import java.time.InstantSource;
 
 /** Carries the live side of a VPN over its links. */
 public final class LiveService implements LinkService {
+    private final InstantSource clock;
+
+    public LiveService(InstantSource clock) {
+        this.clock = clock;
+    }
+
     @Override
     public ServiceId id() {
         return ServiceId.LIVE;
@@ -20,6 +27,6 @@ public final class LiveService implements LinkService {
 
     @Override
     public LinkHandler atCaller(Link link) {
-        return new LinkedStreams(link);
+        return new LinkedStreams(link, clock);
     }
 }

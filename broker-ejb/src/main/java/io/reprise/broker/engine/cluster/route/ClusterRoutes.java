@@ -97,7 +97,7 @@ public final class ClusterRoutes implements Routes, Membership {
                 new SendService(engine, settings.publishTimeout()),
                 new DeliveryService(),
                 new ManagementService(),
-                new LiveService(),
+                new LiveService(clock),
                 new VpnCalls(engine));
         links = new Links(
                 member.transport(),

@@ -1,0 +1,164 @@
+package io.reprise.broker.engine.live;
+
+import io.reprise.broker.engine.collection.PackedTable;
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.work.SerialWork;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Topic messages that wait for their delivery time before they reach live subscribers, snapshots and history. A guaranteed message is
+ * stored, and only its id waits here. A direct message waits in memory. Thread-safe; the monitor is not held during a call to others.
+ */
+final class DelayedMessages {
+    private static final int MAX_DIRECT_MESSAGES = 10_000;
+    private static final long MAX_DIRECT_BYTES = 16_000_000;
+    private static final int BATCH = 500;
+
+    /** Timers cannot be cancelled, so none is set further ahead. */
+    private static final long LONGEST_TIMER_MILLIS = 60_000;
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final LiveParts parts;
+    private final Consumer<Direct> directDue;
+
+    /** Rows of delivery time and id. */
+    private final PackedTable stored = new PackedTable(2);
+
+    private final PriorityQueue<Direct> direct =
+            new PriorityQueue<>(Comparator.comparingLong(Direct::dueMillis).thenComparingLong(Direct::order));
+    private final SerialWork release;
+    private long directBytes;
+    private long lastOrder;
+    private long timerMillis = NEVER;
+    private boolean publishing;
+    private boolean ended;
+
+    record Direct(Message message, long arrivalMillis, long order) {
+        long dueMillis() {
+            return message.deliveryTimeMillis();
+        }
+    }
+
+    /** @param directDue gets direct messages in the order of their delivery times; must not block */
+    DelayedMessages(LiveParts parts, Consumer<Direct> directDue) {
+        this.parts = parts;
+        this.directDue = directDue;
+        this.release = new SerialWork(parts.executor(), this::releaseNow);
+    }
+
+    /** Adds a stored message. The caller follows up with {@link #releaseDue}. */
+    synchronized void add(MessageSlot slot) {
+        stored.put(slot.deliveryTimeMillis(), slot.msgId());
+    }
+
+    /** Adds a direct message, or returns false if there is no room. The caller follows up with {@link #releaseDue}. */
+    synchronized boolean add(Message message, long arrivalMillis) {
+        if (direct.size() >= MAX_DIRECT_MESSAGES || directBytes + message.sizeBytes() > MAX_DIRECT_BYTES) {
+            return false;
+        }
+        direct.add(new Direct(message, arrivalMillis, ++lastOrder));
+        directBytes += message.sizeBytes();
+        return true;
+    }
+
+    /** Passes on the messages that are due, and sets a timer for the next. Does not block. */
+    void releaseDue() {
+        if (isDue(parts.clock().millis())) {
+            release.signal();
+        } else {
+            setTimer();
+        }
+    }
+
+    synchronized void end() {
+        ended = true;
+        stored.clear();
+        direct.clear();
+    }
+
+    private synchronized boolean isDue(long nowMillis) {
+        return nextMillis() <= nowMillis;
+    }
+
+    /** Stored messages do not count while a batch of them is being published. */
+    private long nextMillis() {
+        long[] row = publishing ? null : stored.first();
+        Direct first = direct.peek();
+        return ended ? NEVER : Math.min(row == null ? NEVER : row[0], first == null ? NEVER : first.dueMillis());
+    }
+
+    private void releaseNow() {
+        long nowMillis = parts.clock().millis();
+        for (Direct due = takeDirect(nowMillis); due != null; due = takeDirect(nowMillis)) {
+            directDue.accept(due);
+        }
+        List<long[]> rows = beginPublishing(nowMillis);
+        if (!rows.isEmpty()) {
+            parts.store()
+                    .publishDelayed(
+                            rows.stream().map(row -> row[1]).toList(), count -> published(rows.subList(0, count)));
+        }
+        setTimer();
+    }
+
+    private synchronized @Nullable Direct takeDirect(long nowMillis) {
+        Direct first = direct.peek();
+        if (first == null || first.dueMillis() > nowMillis) {
+            return null;
+        }
+        directBytes -= first.message().sizeBytes();
+        return direct.remove();
+    }
+
+    private synchronized List<long[]> beginPublishing(long nowMillis) {
+        List<long[]> rows = new ArrayList<>();
+        for (long[] row = publishing ? null : stored.first();
+                row != null && row[0] <= nowMillis && rows.size() < BATCH;
+                row = stored.higher(row)) {
+            rows.add(row);
+        }
+        publishing |= !rows.isEmpty();
+        return rows;
+    }
+
+    /** After a failure there are no rows, and the periodic call of {@link #releaseDue} tries again. */
+    private void published(List<long[]> rows) {
+        synchronized (this) {
+            rows.forEach(stored::remove);
+            publishing = false;
+        }
+        if (!rows.isEmpty()) {
+            releaseDue();
+        }
+    }
+
+    private void setTimer() {
+        long nowMillis = parts.clock().millis();
+        long wakeMillis;
+        synchronized (this) {
+            long next = nextMillis();
+            wakeMillis = Math.min(next, nowMillis + LONGEST_TIMER_MILLIS);
+            if (next == NEVER || timerMillis <= wakeMillis) {
+                return;
+            }
+            timerMillis = wakeMillis;
+        }
+        parts.timer().after(Math.max(0, wakeMillis - nowMillis), () -> timerFired(wakeMillis));
+    }
+
+    private void timerFired(long wakeMillis) {
+        synchronized (this) {
+            if (timerMillis == wakeMillis) {
+                timerMillis = NEVER;
+            }
+        }
+        releaseDue();
+    }
+}

@@ -1,0 +1,75 @@
+package io.reprise.broker.engine.log;
+
+import io.reprise.broker.engine.log.Effect.Removal;
+import io.reprise.broker.engine.log.Effect.Removed;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * How the log stores a topic message that waits for its delivery time. It has no position on its subject yet, and lies in a lane of its
+ * own beside the snapshots. When it is due, one entry removes it and publishes a copy on the subject.
+ */
+public final class DelayedSlots {
+    /** Snapshots use the lane of the default priority. */
+    public static final int LANE = Lanes.backlog(0, 0);
+
+    /** The removal of a message whose copy is published in the same entry. */
+    public static final Removal PUBLISHED = Removal.ACKNOWLEDGED;
+
+    /** The removal of a message that has expired or is damaged. */
+    public static final Removal DROPPED = Removal.REJECTED;
+
+    /** The id under which the state keeps snapshots. */
+    private static final long SNAPSHOTS = 0;
+
+    private static final Placement DELAYED = new Placement(SNAPSHOTS, LANE, 0);
+
+    private DelayedSlots() {}
+
+    public static boolean isDelayed(MessageSlot slot) {
+        return slot.deliveryTimeMillis() != 0 && slot.placements().contains(DELAYED);
+    }
+
+    public static boolean isSnapshot(MessageSlot slot) {
+        return slot.isPlacedOn(SNAPSHOTS) && !isDelayed(slot);
+    }
+
+    /** Returns whether the effect removes delayed messages. */
+    public static boolean removesDelayed(Removed removed) {
+        return removed.endpointId() == SNAPSHOTS && (removed.reason() == PUBLISHED || removed.reason() == DROPPED);
+    }
+
+    /** Returns how many of an entry's messages are copies of delayed ones. */
+    public static int copiesIn(EntryHead head) {
+        int copies = 0;
+        for (Effect effect : head.effects()) {
+            if (effect instanceof Removed removed && removesDelayed(removed) && removed.reason() == PUBLISHED) {
+                copies += removed.msgIds().length;
+            }
+        }
+        return copies;
+    }
+
+    /** Returns the same message waiting for its delivery time. It keeps its endpoints, and is not a snapshot. */
+    public static MessageSlot delayed(MessageSlot slot) {
+        List<Placement> placements = new ArrayList<>(slot.placements());
+        placements.removeIf(placement -> placement.endpointId() == SNAPSHOTS);
+        placements.add(DELAYED);
+        return new MessageSlot(
+                slot.msgId(),
+                slot.topic(),
+                slot.sizeBytes(),
+                slot.priority(),
+                slot.persistent(),
+                slot.logged(),
+                slot.spooledTimeMillis(),
+                slot.senderExpirationMillis(),
+                slot.subject(),
+                placements,
+                slot.body(),
+                slot.dmqEligible(),
+                slot.deliveryTimeMillis(),
+                slot.direct(),
+                slot.alias());
+    }
+}

@@ -1,0 +1,15 @@
+package io.reprise.broker.model.live;
+
+/** Expiration times of live messages, in Unix milliseconds. 0 stands for a message that never expires. */
+public final class Expiry {
+    private Expiry() {}
+
+    /** Returns the expiration time of a message. A time to live too large to add means never. */
+    public static long of(long arrivalMillis, long ttlMillis) {
+        return ttlMillis == 0 ? 0 : Math.max(0, arrivalMillis + ttlMillis);
+    }
+
+    public static boolean hasPassed(long expirationMillis, long nowMillis) {
+        return expirationMillis != 0 && expirationMillis <= nowMillis;
+    }
+}
