@@ -4,6 +4,7 @@ import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 @Command(name = "nodes", description = "Show the cluster's nodes and the owner of each VPN.")
 record NodesCommand(Session session) implements Runnable {
@@ -27,5 +28,26 @@ record NodesCommand(Session session) implements Runnable {
                     .column("EPOCH", "epoch")
                     .append(vpns, session.terminal());
         });
+    }
+
+    @Command(name = "hand-over", description = "Make a node the owner of the VPN.")
+    void handOver(@Parameters(paramLabel = "NODE", description = "The next owner.") String node) {
+        JsonObject move = session.semp().action("/handOver", Map.of("nodeName", node));
+        session.print(move, () -> describe(move));
+    }
+
+    @Command(name = "rebalance", description = "Spread the VPNs evenly over the nodes.")
+    void rebalance() {
+        JsonObject result = session.semp().globalAction("/rebalance");
+        session.print(result, () -> {
+            Fields.rows(result, "moves").forEach(this::describe);
+            session.terminal().line("The VPNs are spread evenly.");
+        });
+    }
+
+    private void describe(JsonObject move) {
+        session.terminal()
+                .line("Node '" + Fields.text(move, "ownerNode") + "' owns VPN '" + Fields.text(move, "msgVpnName")
+                        + "'.");
     }
 }

@@ -34,6 +34,11 @@ record Semp(BrokerHttp http, String vpn) {
         return Fields.child(http.send("PUT", path("action", path), fields), "data");
     }
 
+    /** Runs an action that does not belong to a VPN. */
+    JsonObject globalAction(String path) {
+        return Fields.child(http.send("PUT", "/SEMP/v2/action" + path, Map.of()), "data");
+    }
+
     List<JsonObject> list(String collection) {
         return list(collection, null, Long.MAX_VALUE);
     }

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "status",
-        description = "Show health, totals and active alarms. Exits with 4 if the broker is not ready.")
+        description = "Show health, totals and active alarms. Exits with 4 if the broker or the VPN is not ready.")
 record StatusCommand(Session session) implements Callable<Integer> {
 
     @Override
@@ -18,7 +18,8 @@ record StatusCommand(Session session) implements Callable<Integer> {
         JsonObject health = Fields.parse(response.body())
                 .filter(body -> body.containsKey("checks"))
                 .orElseThrow(response::failure);
-        boolean ready = response.status() == 200;
+        boolean ready = response.status() == 200
+                && !isDown(health, "committer." + session.semp().vpn());
         Map<String, Object> fields = new LinkedHashMap<>(health);
         try {
             fields.put("alarms", session.semp().list("/alarms", "active==true", Long.MAX_VALUE));
@@ -32,6 +33,12 @@ record StatusCommand(Session session) implements Callable<Integer> {
         JsonObject status = Fields.object(fields);
         session.print(status, () -> describe(status));
         return ready ? 0 : ExitCode.UNAVAILABLE.value();
+    }
+
+    private static boolean isDown(JsonObject health, String name) {
+        return Fields.rows(health, "checks").stream()
+                .anyMatch(check -> Fields.text(check, "name").equals(name)
+                        && !Fields.text(check, "status").equals("UP"));
     }
 
     private void describe(JsonObject status) {

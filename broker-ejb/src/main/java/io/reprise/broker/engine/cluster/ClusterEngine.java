@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the cluster needs from this node's engine. Thread-safe; only {@link #discoverVpns} blocks. */
+/** What the cluster needs from this node's engine. Thread-safe; no method blocks unless it says so. */
 public interface ClusterEngine {
 
     /** Returns the engine without routing. */
@@ -30,9 +30,18 @@ public interface ClusterEngine {
     @Nullable
     BooleanSupplier deletionOf(String vpnName);
 
-    /** Reads which VPNs exist from the database, or throws a {@code BrokerException}. */
+    /** Reads which VPNs exist from the database, or throws a {@code BrokerException}. Blocks. */
     void discoverVpns();
 
     /** Throws {@code VPN_STARTING} while the definitions file is still to be applied. */
     void requireDefinitions();
+
+    /** Ends this node's epoch of a VPN if {@link #owners} shows a later one. May block. */
+    void stepDownIfReplaced(String vpnName);
+
+    /** Throws the reason if this node could not take the VPN over now. May block. */
+    void requireCanOwn(String vpnName);
+
+    /** Drains the deliveries of a VPN that this node owns, and releases it. Blocks until then. */
+    void handOver(String vpnName, String node);
 }

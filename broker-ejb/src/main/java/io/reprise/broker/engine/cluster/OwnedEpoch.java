@@ -12,4 +12,10 @@ public interface OwnedEpoch {
 
     /** Whether the epoch has stopped taking work, which is final. */
     boolean isEnding();
+
+    /** Whether the epoch is ending, or is draining its deliveries before it ends. What it refuses then can go to the next owner. */
+    boolean isDeparting();
+
+    /** Whether the VPN cannot be served because its data is damaged. */
+    boolean isDamaged();
 }

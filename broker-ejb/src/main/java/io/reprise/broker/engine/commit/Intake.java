@@ -127,7 +127,8 @@ public final class Intake {
         }
         while (true) {
             Operation next = settlements.poll();
-            if (next == null) {
+            // Withdrawn publishes go to the next owner, so a later one must not be stored here.
+            if (next == null && closedWith == null) {
                 next = publishes.poll();
                 if (next != null) {
                     promotions.giveWay(System.nanoTime());

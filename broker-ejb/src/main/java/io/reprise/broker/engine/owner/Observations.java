@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * successful reads, by the reader's monotonic clock. Not thread-safe.
  */
 final class Observations {
+    /** How long the other members leave a VPN to the node to which it was handed over. */
+    private static final long HANDOVER_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final Function<OwnerRow, Optional<String>> successors;
     private final Map<String, Observed> vpns = new TreeMap<>();
     private final long silenceNanos;
 
@@ -47,7 +52,9 @@ final class Observations {
         }
     }
 
-    Observations(Duration ownerSilence) {
+    /** @param successors returns the member for which a VPN was released */
+    Observations(Duration ownerSilence, Function<OwnerRow, Optional<String>> successors) {
+        this.successors = successors;
         silenceNanos = ownerSilence.toNanos();
         graceNanos = silenceNanos / 6;
     }
@@ -136,16 +143,19 @@ final class Observations {
         }
         List<String> due = new ArrayList<>();
         for (Observed observed : vacant) {
-            String preferred = members.stream()
-                    .filter(member -> !member.equals(observed.row.address()))
-                    .min(Comparator.<String>comparingInt(member -> owned.getOrDefault(member, 0))
-                            .thenComparing(Comparator.naturalOrder()))
+            Optional<String> successor = successors.apply(observed.row).filter(members::contains);
+            String preferred = successor
+                    .or(() -> members.stream()
+                            .filter(member -> !member.equals(observed.row.address()))
+                            .min(Comparator.<String>comparingInt(member -> owned.getOrDefault(member, 0))
+                                    .thenComparing(Comparator.naturalOrder())))
                     .orElse(self);
             owned.merge(preferred, 1, Integer::sum);
             if (observed.vacantSinceNanos == null) {
                 observed.vacantSinceNanos = readNanos;
             }
-            if (preferred.equals(self) || readNanos - observed.vacantSinceNanos >= graceNanos) {
+            long headStartNanos = successor.isPresent() ? HANDOVER_NANOS : graceNanos;
+            if (preferred.equals(self) || readNanos - observed.vacantSinceNanos >= headStartNanos) {
                 due.add(observed.row.vpn());
             }
         }

@@ -1,9 +1,13 @@
 package io.reprise.broker.engine.owner;
 
+import io.reprise.broker.engine.store.OwnerRow;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -17,6 +21,12 @@ public final class OwnerDirectory {
     private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
     private volatile Map<String, Owner> owners = Map.of();
     private volatile @Nullable Membership membership;
+    private volatile long readNanos = System.nanoTime();
+
+    /** At most one for each VPN, until the epoch has been succeeded. */
+    private final Map<String, Successor> successors = new ConcurrentHashMap<>();
+
+    private record Successor(long epoch, String address) {}
 
     /** Makes the broker a cluster node. Must be called before it connects to the database. */
     public void join(Membership cluster) {
@@ -43,8 +53,43 @@ public final class OwnerDirectory {
         listeners.add(listener);
     }
 
-    /** Called by one thread at a time. */
-    void publish(Map<String, Owner> current) {
+    /** Whether the owners were read from the database within that time. */
+    public boolean wasReadWithin(Duration time) {
+        return System.nanoTime() - readNanos < time.toNanos();
+    }
+
+    /** Adopts the later epochs that another node has read. This node's next read replaces them. */
+    public synchronized void learn(Map<String, Owner> reported) {
+        Map<String, Owner> merged = new HashMap<>(owners);
+        reported.forEach((vpn, owner) ->
+                merged.computeIfPresent(vpn, (name, known) -> owner.epoch() > known.epoch() ? owner : known));
+        replace(Map.copyOf(merged));
+    }
+
+    /** Leaves a VPN to the member with that address when the owner of the epoch releases it. */
+    public void expectSuccessor(String vpn, long epoch, String address) {
+        successors.put(vpn, new Successor(epoch, address));
+    }
+
+    /** Returns the address of the member for which the row's owner has released its VPN. */
+    Optional<String> successor(OwnerRow row) {
+        return Optional.ofNullable(successors.get(row.vpn()))
+                .filter(next -> row.released() && next.epoch() == row.epoch())
+                .map(Successor::address);
+    }
+
+    synchronized void publish(Map<String, Owner> current) {
+        readNanos = System.nanoTime();
+        successors.entrySet().removeIf(next -> {
+            Owner owner = current.get(next.getKey());
+            return owner == null
+                    ? owners.containsKey(next.getKey())
+                    : owner.epoch() > next.getValue().epoch();
+        });
+        replace(current);
+    }
+
+    private void replace(Map<String, Owner> current) {
         Map<String, Owner> before = owners;
         owners = current;
         Stream.concat(before.keySet().stream(), current.keySet().stream())

@@ -48,7 +48,7 @@ public final class OwnerElection {
         membership = directory
                 .membership()
                 .orElseGet(() -> new Alone(UUID.randomUUID().toString()));
-        observations = new Observations(table.ownerSilence());
+        observations = new Observations(table.ownerSilence(), directory::successor);
     }
 
     /** How often {@link #read} must be called. */
@@ -140,7 +140,8 @@ public final class OwnerElection {
                 .row(vpn)
                 .orElseThrow(() -> new BrokerException(
                         ErrorCode.LIVE_OWNER_EXISTS, "The owner of VPN '" + vpn + "' is not known yet"));
-        if (isOwn(row) || observations.isLocked(vpn) || due().contains(vpn)) {
+        boolean handedOver = directory.successor(row).isPresent();
+        if ((isOwn(row) && !handedOver) || observations.isLocked(vpn) || due().contains(vpn)) {
             return row;
         }
         throw row.refusal();

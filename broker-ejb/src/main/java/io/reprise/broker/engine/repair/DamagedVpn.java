@@ -49,6 +49,17 @@ public final class DamagedVpn {
         return DAMAGE.contains(failure.code());
     }
 
+    /** Describes why a VPN could not be opened and, if its data is damaged, what an administrator can do. */
+    public static String withRemedy(RuntimeException failure) {
+        if (!(failure instanceof BrokerException refusal) || !isDamage(refusal)) {
+            return String.valueOf(failure.getMessage());
+        }
+        return refusal.getMessage()
+                + (refusal.code() == ErrorCode.CORRUPT_ENTRY_HEAD
+                        ? ". Restore the entry, or accept its loss with the action repairLog"
+                        : ". Restore a backup; the action repairLog cannot repair this");
+    }
+
     /** Renews the ownership. Returns false, having released it, if the VPN is to be opened again. */
     public boolean renew() {
         try {

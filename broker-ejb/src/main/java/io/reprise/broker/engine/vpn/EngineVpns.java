@@ -47,6 +47,7 @@ final class EngineVpns {
     private final Events events;
     private final VpnCapacity capacity;
     private final VpnOwnership ownership;
+    private volatile boolean started;
     private volatile boolean closed;
 
     /**
@@ -139,6 +140,7 @@ final class EngineVpns {
 
     /** Opens vacant VPNs as soon as it is this node's turn, including those that another node has just created. */
     void watchOwners() {
+        started = true;
         ownership.watch(election -> {
             Set<String> known = Set.copyOf(vpns.keySet());
             List<String> created = election.read().stream()
@@ -158,6 +160,9 @@ final class EngineVpns {
             return null;
         }
         VpnLife life = life(name);
+        if (started) {
+            life.stopAwaiting();
+        }
         Served entered = new Served(life, watchAlarms(life));
         Served there = vpns.merge(name, entered, EngineVpns::succeeding);
         if (there != entered) {
@@ -191,6 +196,21 @@ final class EngineVpns {
     /** Stores a new VPN, if the pool has room for it. */
     void create(VpnName name, VpnSettings settings) {
         capacity.create(name, settings);
+    }
+
+    /** Throws if this node could not take a VPN over now. */
+    void requireCanOwn(String name) {
+        String trouble = databaseTrouble.get();
+        if (!trouble.isEmpty()) {
+            throw new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, "its database is unavailable: " + trouble);
+        }
+        capacity.reserve(name);
+    }
+
+    /** Drains and releases a VPN. Calls that need the next owner wait meanwhile, so this takes only a part of their time. */
+    void handOver(VpnLife life, String node) {
+        Duration limit = parts.settings().publishTimeout();
+        life.handOver(node, limit.dividedBy(2), limit.dividedBy(6));
     }
 
     private VpnStore open(String name) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives the cluster its view of this node's engine. */
 record NodeEngine(EngineBroker local, EngineVpns vpns, FeatureHost features) implements ClusterEngine {
-    private record Running(Tenure tenure) implements OwnedEpoch {
+    private record Running(VpnLife life, Tenure tenure) implements OwnedEpoch {
         @Override
         public long epoch() {
             return tenure.store().epoch();
@@ -43,6 +43,16 @@ record NodeEngine(EngineBroker local, EngineVpns vpns, FeatureHost features) imp
         public boolean isEnding() {
             return tenure.core().intake().isClosed();
         }
+
+        @Override
+        public boolean isDeparting() {
+            return isEnding() || life.isHandingOver(tenure);
+        }
+
+        @Override
+        public boolean isDamaged() {
+            return false;
+        }
     }
 
     /** Other nodes link to a damaged VPN to export, repair or delete it. */
@@ -61,6 +71,16 @@ record NodeEngine(EngineBroker local, EngineVpns vpns, FeatureHost features) imp
         public boolean isEnding() {
             return vpn.isReleased();
         }
+
+        @Override
+        public boolean isDeparting() {
+            return isEnding();
+        }
+
+        @Override
+        public boolean isDamaged() {
+            return true;
+        }
     }
 
     @Override
@@ -76,7 +96,7 @@ record NodeEngine(EngineBroker local, EngineVpns vpns, FeatureHost features) imp
         }
         Tenure tenure = life.tenureOrNull();
         if (tenure != null) {
-            return life.isReady() ? new Running(tenure) : null;
+            return life.isReady() ? new Running(life, tenure) : null;
         }
         DamagedVpn damaged = life.damaged();
         return damaged == null
@@ -112,5 +132,26 @@ record NodeEngine(EngineBroker local, EngineVpns vpns, FeatureHost features) imp
     @Override
     public Duration ownerSilence() {
         return local.connected().owners().ownerSilence();
+    }
+
+    @Override
+    public void stepDownIfReplaced(String vpnName) {
+        VpnLife life = vpns.find(vpnName);
+        if (life != null) {
+            owners().owner(vpnName).ifPresent(life::stepDownFor);
+        }
+    }
+
+    @Override
+    public void requireCanOwn(String vpnName) {
+        if (!features.hasStarted()) {
+            throw new BrokerException(ErrorCode.VPN_STARTING, "it is still starting");
+        }
+        vpns.requireCanOwn(vpnName);
+    }
+
+    @Override
+    public void handOver(String vpnName, String node) {
+        vpns.handOver(local.life(vpnName), node);
     }
 }

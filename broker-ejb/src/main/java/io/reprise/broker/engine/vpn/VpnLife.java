@@ -7,6 +7,7 @@ import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.CommitListener;
 import io.reprise.broker.engine.commit.CoreEnd;
 import io.reprise.broker.engine.feature.LocalVpn;
+import io.reprise.broker.engine.owner.Owner;
 import io.reprise.broker.engine.repair.DamagedVpn;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
@@ -18,6 +19,7 @@ import io.reprise.broker.model.vpn.HealthCheck;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -51,6 +53,8 @@ final class VpnLife implements LocalVpn {
     private @Nullable Tenure tenure;
     private volatile boolean gone;
     private volatile boolean initialized;
+    private volatile boolean awaited = true;
+    private volatile @Nullable Departure departure;
     private volatile @Nullable DamagedVpn damaged;
     /** Whether another owned it when it was last tried to open. */
     private volatile boolean standsBy;
@@ -79,6 +83,8 @@ final class VpnLife implements LocalVpn {
         this.clients = new Clients(parts.clock());
         accesses = new ClientAccesses(vpn);
     }
+
+    private record Departure(Tenure tenure, String successor) {}
 
     @Override
     public String vpn() {
@@ -110,7 +116,13 @@ final class VpnLife implements LocalVpn {
         return new HealthCheck(
                 "committer." + vpn,
                 status() == VpnStatus.ACTIVE && !isStalled,
-                isStalled ? "one commit has taken " + busy.toSeconds() + " s" : detail());
+                isStalled ? "one commit has taken " + busy.toSeconds() + " s" : detail(),
+                awaited ? Set.of() : Set.of(vpn));
+    }
+
+    /** The server's readiness no longer waits for the first opening of this VPN. */
+    void stopAwaiting() {
+        awaited = false;
     }
 
     /** Its clients on this server, whoever serves it. */
@@ -221,6 +233,7 @@ final class VpnLife implements LocalVpn {
             createPermanent(opened);
         } finally {
             initialized = true;
+            stopAwaiting();
         }
         LOG.log(
                 System.Logger.Level.INFO,
@@ -289,7 +302,7 @@ final class VpnLife implements LocalVpn {
         if (!status.next().contains(to)) {
             throw new IllegalStateException("VPN '" + vpn + "' can't go from " + status + " to " + to + ": " + reason);
         }
-        boolean trouble = to == VpnStatus.RECOVERING || to == VpnStatus.FENCED;
+        boolean trouble = to == VpnStatus.RECOVERING || (to == VpnStatus.FENCED && !standsBy);
         LOG.log(
                 trouble ? System.Logger.Level.ERROR : System.Logger.Level.INFO,
                 "VPN ''{0}'': {1} -> {2}: {3}",
@@ -379,8 +392,9 @@ final class VpnLife implements LocalVpn {
     private synchronized void triedInVain(RuntimeException e) {
         boolean owned = e instanceof BrokerException refused && refused.code() == ErrorCode.LIVE_OWNER_EXISTS;
         standsBy = owned;
-        String cause = String.valueOf(e.getMessage());
+        String cause = DamagedVpn.withRemedy(e);
         failure = owned ? "" : cause;
+        awaited &= owned;
         if (owned && status == VpnStatus.RECOVERING) {
             move(VpnStatus.FENCED, cause);
         } else if (!cause.equals(detail)) {
@@ -407,6 +421,8 @@ final class VpnLife implements LocalVpn {
             return false;
         }
         tenure = null;
+        Departure planned = departure;
+        departure = null;
         if (gone || status != VpnStatus.ACTIVE) {
             return false;
         }
@@ -415,6 +431,9 @@ final class VpnLife implements LocalVpn {
             rollback = lost;
             rolledBackAt = parts.clock().instant();
             move(VpnStatus.RECOVERING, lost);
+        } else if (planned != null) {
+            standsBy = true;
+            move(VpnStatus.FENCED, "handed over to node '" + planned.successor() + "'");
         } else if (how == CoreEnd.REBUILD) {
             move(VpnStatus.RECOVERING, "recovering");
         } else {
@@ -434,10 +453,13 @@ final class VpnLife implements LocalVpn {
     /** No new presentations; waits up to {@code wait} for what is presented to be settled [LOG.md L29]. */
     void drain(Duration wait) {
         Tenure current = tenureOrNull();
-        if (current == null) {
-            return;
+        if (current != null) {
+            drain(current, "broker is stopping", wait);
         }
-        current.core().dispatch().endAll("broker is stopping");
+    }
+
+    private static void drain(Tenure current, String reason, Duration wait) {
+        current.core().dispatch().endAll(reason);
         boolean settled = current.core().dispatch().awaitSettled(wait);
         // Not waited for: what is put in before the end is still written, if the database is there.
         if (settled) {
@@ -459,10 +481,45 @@ final class VpnLife implements LocalVpn {
             latch = ended;
         }
         Optional.ofNullable(damaged).ifPresent(DamagedVpn::release);
-        if (current == null) {
-            return;
+        if (current != null) {
+            close(current, "VPN '" + vpn + "' is stopping", latch, wait);
         }
-        Rejected stopping = new Rejected(ErrorCode.VPN_DOWN, "VPN '" + vpn + "' is stopping");
+    }
+
+    /** Ends the current epoch as a stop does, and then stands by. */
+    void handOver(String successor, Duration drain, Duration stop) {
+        Tenure current;
+        CountDownLatch latch;
+        synchronized (this) {
+            current = tenure();
+            latch = ended;
+            departure = new Departure(current, successor);
+        }
+        String reason = "VPN '" + vpn + "' is being handed over to node '" + successor + "'";
+        drain(current, reason, drain);
+        close(current, reason, latch, stop);
+    }
+
+    boolean isHandingOver(Tenure which) {
+        Departure planned = departure;
+        return planned != null && planned.tenure() == which;
+    }
+
+    /** Ends the current epoch without the database, if this owner has opened a later one. */
+    void stepDownFor(Owner owner) {
+        Tenure current = tenureOrNull();
+        if (current != null && current.store().epoch() < owner.epoch()) {
+            String reason = "node '" + owner.node() + "' has taken it over";
+            // Senders and consumers move on first, because the committer may be blocked in the database driver.
+            String text = "VPN '" + vpn + "' steps down: " + reason;
+            current.core().close(new Rejected(ErrorCode.STEPPED_DOWN, text));
+            current.core().dispatch().endAll(text);
+            current.stepDown(reason);
+        }
+    }
+
+    private static void close(Tenure current, String reason, CountDownLatch latch, Duration wait) {
+        Rejected stopping = new Rejected(ErrorCode.VPN_DOWN, reason);
         current.close(stopping, false);
         if (!await(latch, wait)) {
             current.close(stopping, true);

@@ -37,6 +37,7 @@ import io.reprise.broker.model.vpn.VpnName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.IntStream;
@@ -159,7 +160,8 @@ class ClusterSendTest {
                 .contains(new HealthCheck(
                         "committer.default",
                         false,
-                        "VPN 'default' is not available: its owner 'node0' is not in this node's cluster view"));
+                        "VPN 'default' is not available: its owner 'node0' is not in this node's cluster view",
+                        Set.of("default")));
         PendingOutcome waiting = vpn.submit(unit("waited"));
         other.heal();
         waiting.await().orThrow();

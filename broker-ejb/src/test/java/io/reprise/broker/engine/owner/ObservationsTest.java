@@ -6,6 +6,7 @@ import io.reprise.broker.engine.store.OwnerRow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 class ObservationsTest {
     private static final Set<String> SURVIVOR = Set.of("b");
-    private final Observations observations = new Observations(Duration.ofSeconds(6));
+    private final Observations observations = new Observations(Duration.ofSeconds(6), row -> Optional.empty());
     private List<OwnerRow> rows = List.of(row("v", "a", 0, false));
     private long nowMillis;
 

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.cluster.ClusterMember;
 import io.reprise.broker.engine.cluster.InMemoryNetwork;
 import io.reprise.broker.engine.cluster.Peers;
 import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.store.DatabaseSwitch;
 import io.reprise.broker.engine.store.InMemoryVpnCatalog;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.vpn.Broker;
@@ -78,6 +79,11 @@ public final class InMemoryCluster implements AutoCloseable {
                 .orElseThrow();
     }
 
+    /** Hands a VPN over to a node, and returns when that node serves it. */
+    public void handOver(String vpn, Node to) {
+        to.broker().cluster().handovers().orElseThrow().handOver(vpn, to.name());
+    }
+
     /** Waits until the nodes without a fault reach each other and all VPNs. */
     public void awaitReady() {
         catalog.vpnNames().forEach(this::owner);
@@ -120,6 +126,7 @@ public final class InMemoryCluster implements AutoCloseable {
     public final class Node {
         private final String name;
         private final String transactionNodeId;
+        private final DatabaseSwitch database = new DatabaseSwitch();
         private volatile Run run;
         private volatile boolean faulty;
 
@@ -135,7 +142,7 @@ public final class InMemoryCluster implements AutoCloseable {
             ThreadPools pools = new ThreadPools(InMemoryCluster::daemon);
             InMemoryNetwork.Port port = network.port(name);
             EngineBroker engine = EngineBroker.openSoon(
-                    () -> catalog,
+                    () -> database.before(catalog),
                     EngineThreads.start(pools),
                     settings.apply(TestSettings.defaults(name).withDutyInterval(Duration.ofMillis(50)))
                             .build(),
@@ -199,6 +206,16 @@ public final class InMemoryCluster implements AutoCloseable {
             port().awaitDelivered();
         }
 
+        /** Separates the node from the database, but not from the others. Only a {@link #restart} ends this. */
+        public void loseDatabase() {
+            faulty = true;
+            catalog.vpnNames().stream()
+                    .filter(this::owns)
+                    .forEach(vpn -> catalog.store(vpn).goAway());
+            database.cut(true);
+            catalog.owners().silence(name);
+        }
+
         /** Ends a {@link #freeze} or a {@link #cut}. */
         public void heal() {
             catalog.owners().resume(name);
@@ -225,6 +242,7 @@ public final class InMemoryCluster implements AutoCloseable {
         public void restart() {
             stop();
             catalog.owners().resume(name);
+            database.cut(false);
             run = launch();
             faulty = false;
             awaitReady();

@@ -76,7 +76,7 @@ public enum AlarmCode {
             "VPN",
             "The VPN cannot start although the database is reachable.",
             "See the detail and the server log. The broker retries every second. If the stored data is "
-                    + "corrupt, restore a backup."),
+                    + "corrupt, use the action `repairLog` or restore a backup."),
     /** Of the VPN. */
     VPN_STANDS_BY(
             "VPN",

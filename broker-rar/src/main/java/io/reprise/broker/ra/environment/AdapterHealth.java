@@ -3,6 +3,7 @@ package io.reprise.broker.ra.environment;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -13,6 +14,9 @@ public final class AdapterHealth {
 
     private final Map<String, String> troubles = new TreeMap<>();
     private final Map<String, String> pauses = new TreeMap<>();
+    /** The VPN of each troubled activation that is unbound. */
+    private final Map<String, String> unboundIn = new TreeMap<>();
+
     private final Broker broker;
     private int activations;
 
@@ -36,6 +40,15 @@ public final class AdapterHealth {
     /** An activation lacks something; a later trouble replaces it. */
     public synchronized void troubled(String activation, String why) {
         pauses.remove(activation);
+        unboundIn.remove(activation);
+        troubles.put(activation, why);
+        report();
+    }
+
+    /** An activation cannot bind. While its VPN is not served, that does not make the whole server unready. */
+    public synchronized void unbound(String activation, String vpn, String why) {
+        pauses.remove(activation);
+        unboundIn.put(activation, vpn);
         troubles.put(activation, why);
         report();
     }
@@ -55,7 +68,9 @@ public final class AdapterHealth {
     }
 
     private void report() {
-        broker.reportHealth(new HealthCheck(NAME, troubles.isEmpty(), detail()));
+        unboundIn.keySet().retainAll(troubles.keySet());
+        Set<String> vpns = unboundIn.size() == troubles.size() ? Set.copyOf(unboundIn.values()) : Set.of();
+        broker.reportHealth(new HealthCheck(NAME, troubles.isEmpty(), detail(), vpns));
     }
 
     private String detail() {

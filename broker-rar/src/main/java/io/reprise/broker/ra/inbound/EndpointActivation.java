@@ -178,7 +178,7 @@ public final class EndpointActivation implements Activation {
 
     /** It can't consume now. */
     private void unbound(String why) {
-        health().troubled(name, why);
+        health().unbound(name, vpn(), why);
         there().alarms()
                 .raise(
                         AlarmCode.ACTIVATION_UNBOUND,
@@ -286,7 +286,7 @@ public final class EndpointActivation implements Activation {
             Broker broker = environment.engine().broker();
             starting = grace.shouldWait(broker, vpn()) || !bindIfOwned(broker);
             if (starting) {
-                health().troubled(name, endpoint.destination() + ": the VPN is starting");
+                health().unbound(name, vpn(), endpoint.destination() + ": the VPN is starting");
                 return;
             }
         } catch (RuntimeException e) {

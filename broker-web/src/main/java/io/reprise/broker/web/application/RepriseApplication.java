@@ -37,6 +37,7 @@ import io.reprise.broker.web.management.spool.Subscriptions;
 import io.reprise.broker.web.management.vpn.AlarmResource;
 import io.reprise.broker.web.management.vpn.ClearStats;
 import io.reprise.broker.web.management.vpn.ConfigVpns;
+import io.reprise.broker.web.management.vpn.HandoverResource;
 import io.reprise.broker.web.management.vpn.MonitorVpns;
 import io.reprise.broker.web.management.vpn.NodeResource;
 import io.reprise.broker.web.management.vpn.RepairResource;
@@ -91,6 +92,7 @@ public final class RepriseApplication extends Application {
                 new MqttSessionResource(),
                 new AlarmResource(),
                 new NodeResource(),
+                new HandoverResource(),
                 new ClientResource(),
                 new TransactionResource(clock),
                 new RepairResource(),

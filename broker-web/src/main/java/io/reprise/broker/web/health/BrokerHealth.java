@@ -1,11 +1,15 @@
 package io.reprise.broker.web.health;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.web.broker.BrokerSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * What readiness is made of, for whoever asks: HTTP and, where the server has it, MicroProfile Health (spec 5.6). Thread-safe, and
@@ -42,7 +46,35 @@ final class BrokerHealth {
         }
     }
 
-    static boolean up(List<HealthCheck> checks) {
-        return checks.stream().allMatch(HealthCheck::up);
+    /** The server is ready if it serves a VPN, and every failure is confined to VPNs that it does not serve. */
+    static boolean isReady(List<HealthCheck> checks) {
+        Set<String> failing = checks.stream()
+                .filter(check -> !check.up())
+                .map(HealthCheck::name)
+                .collect(Collectors.toSet());
+        return checks.stream().anyMatch(check -> check.up() && check.name().startsWith(COMMITTER))
+                && checks.stream()
+                        .allMatch(check -> check.up() || isConfined(check, vpn -> failing.contains(COMMITTER + vpn)));
+    }
+
+    private static boolean isConfined(HealthCheck check, Predicate<String> vpns) {
+        return !check.vpns().isEmpty() && check.vpns().stream().allMatch(vpns);
+    }
+
+    /**
+     * Returns the checks that concern one VPN. It is ready if all of them are up.
+     *
+     * @throws BrokerException {@code NOT_FOUND} if the server knows its VPNs, and this is none of them
+     */
+    List<HealthCheck> checksOf(String vpn) {
+        List<HealthCheck> checks = checks().stream()
+                .filter(check -> check.name().startsWith(COMMITTER)
+                        ? check.name().equals(COMMITTER + vpn)
+                        : !isConfined(check, other -> !other.equals(vpn)))
+                .toList();
+        if (checks.stream().allMatch(check -> check.up() && !check.name().startsWith(COMMITTER))) {
+            throw new BrokerException(ErrorCode.NOT_FOUND, "VPN '" + vpn + "' does not exist");
+        }
+        return checks;
     }
 }

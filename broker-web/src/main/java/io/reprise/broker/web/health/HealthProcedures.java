@@ -36,7 +36,7 @@ final class HealthProcedures {
     static HealthCheckResponse ready(List<HealthCheck> checks) {
         Map<String, Object> states = new TreeMap<>();
         checks.forEach(check -> states.put(check.name(), status(check.up()).name()));
-        return new HealthCheckResponse("reprise-ready", status(BrokerHealth.up(checks)), Optional.of(states));
+        return new HealthCheckResponse("reprise-ready", status(BrokerHealth.isReady(checks)), Optional.of(states));
     }
 
     private static Status status(boolean up) {

@@ -8,6 +8,7 @@ import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -31,24 +32,32 @@ public final class HealthResource {
     @Path("live")
     @PermitAll
     public Response live() {
-        return answer(List.of());
+        return answer(true, List.of());
     }
 
     @GET
     @Path("ready")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR, Roles.CLIENT})
     public Response ready() {
-        return answer(health.checks());
+        List<HealthCheck> checks = health.checks();
+        return answer(BrokerHealth.isReady(checks), checks);
+    }
+
+    @GET
+    @Path("ready/{vpn}")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR, Roles.CLIENT})
+    public Response vpnReady(@PathParam("vpn") String vpn) {
+        List<HealthCheck> checks = health.checksOf(vpn);
+        return answer(checks.stream().allMatch(HealthCheck::up), checks);
     }
 
     @GET
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR, Roles.CLIENT})
     public Response all() {
-        return answer(health.checks());
+        return ready();
     }
 
-    private static Response answer(List<HealthCheck> checks) {
-        boolean up = BrokerHealth.up(checks);
+    private static Response answer(boolean up, List<HealthCheck> checks) {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("status", status(up));
         body.put("checks", checks.stream().map(HealthResource::toJson).toList());

@@ -7,9 +7,12 @@ import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HealthTest {
@@ -60,6 +63,24 @@ class HealthTest {
 
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.text()).contains("{\"name\":\"" + part + "\",\"status\":\"DOWN\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 200", "false, 503"})
+    void aBeanThatCannotBindConcernsTheServerOnlyIfItsVpnIsServed(boolean vpnDown, int status) {
+        server.spy()
+                .intercept(
+                        Broker.class,
+                        "health",
+                        call -> List.of(
+                                new HealthCheck("database", true, ""),
+                                new HealthCheck("adapter", false, "cannot bind", Set.of("other")),
+                                new HealthCheck("committer.default", true, "", Set.of("default")),
+                                new HealthCheck("committer.other", !vpnDown, "", Set.of("other"))));
+
+        assertThat(server.as("monitor").get("health/ready").status()).isEqualTo(status);
+        assertThat(server.as("monitor").get("health/ready/default").status()).isEqualTo(200);
+        assertThat(server.as("monitor").get("health/ready/other").status()).isEqualTo(503);
     }
 
     @Test

@@ -95,6 +95,18 @@ final class ActionOperations {
                         .tells("LogDamage")
                         .refuses(ErrorCode.MISSING_PARAMETER),
                 Description.of(
+                                "HandoverResource.handOver",
+                                "Makes another node of the cluster the owner of the VPN, as a clean stop does.")
+                        .takes("HandOver", "{'nodeName':'node2'}")
+                        .tells("VpnMove")
+                        .refuses(ErrorCode.MISSING_PARAMETER, ErrorCode.NOT_ALLOWED),
+                Description.of(
+                                "HandoverResource.rebalance",
+                                "Hands VPNs over until the numbers that the nodes own differ by at most one.")
+                        .takes("Nothing", EMPTY)
+                        .tells("VpnMoves")
+                        .refuses(ErrorCode.NOT_ALLOWED),
+                Description.of(
                                 "MqttSessionResource.delete",
                                 "Disconnects an MQTT session, publishes its will, and deletes it with its queue.")
                         .takes("Nothing", EMPTY),
@@ -128,6 +140,7 @@ final class ActionOperations {
                         .text("selector", "A Jakarta Messaging selector. If omitted, all messages match.")
                         .schema());
         putRepair(schemas);
+        putHandovers(schemas);
         schemas.put("StartReplay", startReplay());
         schemas.put("StartedReplay", startedReplay());
         schemas.put(
@@ -221,6 +234,26 @@ final class ActionOperations {
                 .flag("topicFilterEnabled", "With dryRun: whether the log has a topic filter.")
                 .text("topicFilterRemark", "With dryRun: what the filter means for the replay.")
                 .schema();
+    }
+
+    private static void putHandovers(Map<String, Schema<?>> schemas) {
+        schemas.put(
+                "HandOver",
+                Fields.of("Where the VPN goes.")
+                        .text("nodeName", "The next owner. Required.")
+                        .schema());
+        schemas.put(
+                "VpnMove",
+                Fields.of("A change of owner. The nodes are equal if the VPN was already there.")
+                        .text("msgVpnName", "The name of the VPN.")
+                        .text("previousOwnerNode", "The owner before the action.")
+                        .text("ownerNode", "The owner after the action.")
+                        .schema());
+        schemas.put(
+                "VpnMoves",
+                Fields.of("What a rebalance did.")
+                        .list("moves", "VpnMove", "The VPNs that were handed over.")
+                        .schema());
     }
 
     private static void putRepair(Map<String, Schema<?>> schemas) {

@@ -115,10 +115,14 @@ final class MessagingOperations {
                         .plain(JSON, Fields.reference("Health"), "UP.", ""),
                 Description.of(
                                 "HealthResource.ready",
-                                "Readiness check of the adapter, the database and each VPN. Returns 503 "
-                                        + "if any is down.")
+                                "Readiness check of the server. Returns 503 if it serves no VPN, or if a failure "
+                                        + "is not confined to VPNs that it does not serve.")
                         .id("healthReady")
                         .plain(JSON, Fields.reference("Health"), "UP. A 503 response has the same form.", ""),
+                Description.of("HealthResource.vpnReady", "Readiness check of one VPN on this server.")
+                        .id("healthVpnReady")
+                        .plain(JSON, Fields.reference("Health"), "UP. A 503 response has the same form.", "")
+                        .refuses(ErrorCode.NOT_FOUND),
                 Description.of("HealthResource.all", "The same as ready.")
                         .id("health")
                         .plain(JSON, Fields.reference("Health"), "UP. A 503 response has the same form.", ""),

@@ -89,6 +89,7 @@ enum Segment {
             "string",
             "The name of the queue. Encode / as %2F.",
             "orders/eu"),
+    READY_VPN("ready", "", "msgVpnName", "string", "The name of the VPN.", "default"),
     REST_VPN("v1", "", "msgVpnName", "string", "The name of the VPN.", "default"),
     REST_QUEUE("QUEUE", "", "queueName", "string", "The name of the queue. Encode / as %2F.", "orders/eu"),
     REST_TOPIC_ENDPOINT(

@@ -54,7 +54,10 @@ final class ExampleStage {
 
     /** Whether all is there that the operation's example names. */
     static boolean makesAllFor(ApiOperation operation) {
-        return operation.parameters("path").stream().allMatch(parameter -> MADE.contains(parameter.getString("name")))
+        // A handover needs a second node.
+        return !operation.id().equals("doMsgVpnHandOver")
+                && operation.parameters("path").stream()
+                        .allMatch(parameter -> MADE.contains(parameter.getString("name")))
                 && created(operation).map(MADE::contains).orElse(true);
     }
 

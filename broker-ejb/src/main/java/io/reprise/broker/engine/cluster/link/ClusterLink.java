@@ -43,7 +43,7 @@ public final class ClusterLink implements Link {
     private final CompletableFuture<Boolean> settled = new CompletableFuture<>();
     private final CompletableFuture<Boolean> peerEnded = new CompletableFuture<>();
     private volatile Map<ServiceId, LinkHandler> handlers = Map.of();
-    private volatile Terms terms = new Terms(new NodeIdentity("", "", ""), 0, 0);
+    private volatile Terms terms = new Terms(new NodeIdentity("", "", ""), 0, 0, false);
     private volatile boolean established;
     private volatile @Nullable String endReason;
     private volatile long seenCommitNo;
@@ -53,8 +53,12 @@ public final class ClusterLink implements Link {
     private long sequence;
     private long lastRequestRead;
 
-    /** What the greeting established. */
-    public record Terms(NodeIdentity peer, long epoch, long openingCommitNo) {}
+    /**
+     * What the greeting established.
+     *
+     * @param damaged whether the owner holds the VPN only so that it can be repaired
+     */
+    public record Terms(NodeIdentity peer, long epoch, long openingCommitNo, boolean damaged) {}
 
     /** @param owned null except at the owner's end of a VPN's link */
     ClusterLink(Links links, long id, String member, String vpnName, @Nullable OwnedEpoch owned) {
@@ -65,7 +69,8 @@ public final class ClusterLink implements Link {
         this.owned = owned;
         this.outbox = new Outbox(id, links.workers(), this::transmit, () -> owned == null ? 0 : owned.lastCommitNo());
         this.sent = new SentRequests(outbox);
-        this.taken = new TakenRequests(outbox, links.workers(), () -> links.isStopping() || isEpochEnding());
+        this.taken = new TakenRequests(
+                outbox, links.workers(), () -> links.isStopping() || (owned != null && owned.isDeparting()));
     }
 
     @Override

@@ -140,7 +140,9 @@ public final class Links implements Transport.Listener {
             case DATA -> link.received(in);
             case END -> link.endedByPeer(in.readString(), in.readVarLong());
             case WELCOME -> {
-                var terms = new ClusterLink.Terms(NodeIdentity.read(in), in.readVarLong(), in.readVarLong());
+                // An owner of an earlier version does not send the last field.
+                var terms = new ClusterLink.Terms(
+                        NodeIdentity.read(in), in.readVarLong(), in.readVarLong(), in.hasMore() && in.readByte() == 1);
                 link.establish(terms, services.apply(link.vpnName()), service -> service.atCaller(link));
                 changed.run();
             }
@@ -167,11 +169,11 @@ public final class Links implements Transport.Listener {
         } else if (stopping) {
             refuse(sender, id, self + " is stopping");
         } else if (vpnName.equals(NO_VPN)) {
-            accept(id, new ClusterLink(this, id, sender, vpnName, null), new ClusterLink.Terms(caller, 0, 0));
+            accept(id, new ClusterLink(this, id, sender, vpnName, null), new ClusterLink.Terms(caller, 0, 0, false));
         } else if (owned == null || owned.isEnding()) {
             refuse(sender, id, self + " has not opened the VPN");
         } else {
-            var terms = new ClusterLink.Terms(caller, owned.epoch(), owned.openingCommitNo());
+            var terms = new ClusterLink.Terms(caller, owned.epoch(), owned.openingCommitNo(), owned.isDamaged());
             accept(id, new ClusterLink(this, id, sender, vpnName, owned), terms);
         }
     }
@@ -198,7 +200,8 @@ public final class Links implements Transport.Listener {
                 link.greet(identity()
                         .write(PacketType.WELCOME.begin(id))
                         .writeVarLong(terms.epoch())
-                        .writeVarLong(terms.openingCommitNo()));
+                        .writeVarLong(terms.openingCommitNo())
+                        .writeByte(terms.damaged() ? 1 : 0));
             }
         } catch (RuntimeException e) {
             link.abort("node '" + identity().node() + "' cannot serve it: " + e.getMessage());

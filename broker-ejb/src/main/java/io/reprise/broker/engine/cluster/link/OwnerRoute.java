@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Follows the owner of one VPN, and keeps a link to it while it is another node. Thread-safe. */
 public final class OwnerRoute {
+    /** How long a replaced owner has to return the requests that it has not executed. The rest then have an unknown outcome. */
+    public static final Duration RETURN_LIMIT = Duration.ofSeconds(2);
+
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private final String vpnName;
@@ -25,6 +28,10 @@ public final class OwnerRoute {
     private final Supplier<@Nullable BrokerException> obstacle;
     private final SeenCommits commits = new SeenCommits();
     private volatile @Nullable ClusterLink link;
+    /** The link while its owner has been replaced. */
+    private volatile @Nullable ClusterLink replaced;
+
+    private long replacedNanos;
     private volatile String problem = "no node owns it";
     private volatile boolean reached;
     private volatile long reachedNanos = System.nanoTime();
@@ -64,11 +71,11 @@ public final class OwnerRoute {
         if (owned != null && !owned.isEnding() && !isSuperseded(owned)) {
             return new Target.Local(owned);
         }
-        return current != null && current.isOpen() ? new Target.Remote(current) : null;
+        return current != null && current != replaced && current.isOpen() ? new Target.Remote(current) : null;
     }
 
     /** A node that was frozen may learn of its successor before its engine does. */
-    private boolean isSuperseded(OwnedEpoch owned) {
+    public boolean isSuperseded(OwnedEpoch owned) {
         return engine.owners()
                 .owner(vpnName)
                 .filter(owner -> owner.epoch() > owned.epoch())
@@ -97,11 +104,27 @@ public final class OwnerRoute {
         }
     }
 
+    /** Waits, as {@link #call} does, for the owner of a later epoch. */
+    public Target awaitOwnerAfter(long epoch) {
+        long startNanos = System.nanoTime();
+        while (true) {
+            Target target = target();
+            if (target != null && target.epochNumber() > epoch) {
+                return target;
+            }
+            BrokerException refusal = refusalSince(startNanos);
+            if (refusal != null) {
+                throw refusal;
+            }
+            pause();
+        }
+    }
+
     /** Whether a local refusal only means that the ownership epoch has ended. */
     public static boolean departed(@Nullable Target target, ErrorCode code) {
         return target instanceof Target.Local own
                 && NotExecutedException.isDeparture(code)
-                && own.epoch().isEnding();
+                && own.epoch().isDeparting();
     }
 
     private static void pause() {
@@ -130,6 +153,11 @@ public final class OwnerRoute {
         return Duration.ofNanos(System.nanoTime() - reachedNanos);
     }
 
+    /** Whether an owner has been reachable at any time. */
+    public boolean wasReached() {
+        return reached;
+    }
+
     /** Whether an owner is reachable, or was so recently that calls should wait for its successor. */
     public boolean expectsOwner() {
         return target() != null || (reached && refusalSince(reachedNanos) == null);
@@ -140,16 +168,26 @@ public final class OwnerRoute {
         recordCommits();
         Owner owner = engine.owners().owner(vpnName).orElse(null);
         ClusterLink current = link;
-        if (current != null && owner != null && isOutdated(current, owner)) {
+        if (current != null && owner != null && isOutdated(current, owner) && !mayReturnRequests(current)) {
             current.abort("node '" + owner.node() + "' has opened epoch " + owner.epoch());
         }
         if (current == null || current.endReason() != null) {
             link = greet(owner, ownAddress, current);
+            replaced = null;
         }
         if (target() != null) {
             reachedNanos = System.nanoTime();
             reached = true;
         }
+    }
+
+    /** A replaced owner that is still connected ends the link itself. */
+    private boolean mayReturnRequests(ClusterLink current) {
+        if (replaced != current) {
+            replaced = current;
+            replacedNanos = System.nanoTime();
+        }
+        return current.isOpen() && System.nanoTime() - replacedNanos < RETURN_LIMIT.toNanos();
     }
 
     private static boolean isOutdated(ClusterLink current, Owner owner) {

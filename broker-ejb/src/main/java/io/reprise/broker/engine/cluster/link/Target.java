@@ -1,11 +1,35 @@
 package io.reprise.broker.engine.cluster.link;
 
-import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.OwnedEpoch;
 
 /** Where a VPN's calls go during one ownership epoch. */
 public sealed interface Target {
-    record Local(OwnedEpoch epoch) implements Target {}
+    long epochNumber();
 
-    record Remote(Link link) implements Target {}
+    /** Whether the owner cannot serve the VPN because its data is damaged. */
+    boolean isDamaged();
+
+    record Local(OwnedEpoch epoch) implements Target {
+        @Override
+        public long epochNumber() {
+            return epoch.epoch();
+        }
+
+        @Override
+        public boolean isDamaged() {
+            return epoch.isDamaged();
+        }
+    }
+
+    record Remote(ClusterLink link) implements Target {
+        @Override
+        public long epochNumber() {
+            return link.epoch();
+        }
+
+        @Override
+        public boolean isDamaged() {
+            return link.terms().damaged();
+        }
+    }
 }

@@ -33,12 +33,19 @@ public final class ClusterView implements Cluster, Cluster.Calls {
             ValueCodec.of(AlarmView.class).list();
 
     private final Routes routes;
+    private final Cluster.Handovers handovers;
     private final Peers peers;
     private final OwnerDirectory owners;
     private final Supplier<@Nullable BrokerException> absence;
 
     /** @param absence returns why this node is not in the cluster, or null */
-    public ClusterView(Routes routes, Peers peers, OwnerDirectory owners, Supplier<@Nullable BrokerException> absence) {
+    public ClusterView(
+            Routes routes,
+            Peers peers,
+            OwnerDirectory owners,
+            Supplier<@Nullable BrokerException> absence,
+            Cluster.Handovers handovers) {
+        this.handovers = handovers;
         this.routes = routes;
         this.peers = peers;
         this.owners = owners;
@@ -116,6 +123,11 @@ public final class ClusterView implements Cluster, Cluster.Calls {
     @Override
     public PushStatistics pushStatistics(String vpnName, ObjectName name) {
         return RoutedManagement.of(routes, vpnName).pushStatistics(name);
+    }
+
+    @Override
+    public Optional<Cluster.Handovers> handovers() {
+        return Optional.of(handovers);
     }
 
     @Override

@@ -64,6 +64,7 @@ public final class ClusterRoutes implements Routes, Membership {
     private final ScheduledExecutorService timer;
     private final SerialWork maintenance;
     private final PeerLinks peers;
+    private final OwnerReports reports;
     private final Links links;
     private final Map<String, ClusterVpn> vpns = new ConcurrentHashMap<>();
     private volatile State state = State.JOINING;
@@ -92,6 +93,7 @@ public final class ClusterRoutes implements Routes, Membership {
         timer = pools.start("cluster", 1);
         maintenance = new SerialWork(timer, this::maintain);
         peers = new PeerLinks(settings.node(), member.transactionNodeId());
+        reports = new OwnerReports(engine, peers);
         List<LinkService> ofPeers = List.of(peers);
         List<LinkService> ofVpns = List.of(
                 new SendService(engine, settings.publishTimeout()),
@@ -105,7 +107,13 @@ public final class ClusterRoutes implements Routes, Membership {
                 workers,
                 vpn -> vpn.equals(Links.NO_VPN) ? ofPeers : ofVpns,
                 maintenance::signal);
-        engine.owners().onChange(vpn -> maintenance.signal());
+        engine.owners().onChange(vpn -> {
+            maintenance.signal();
+            workers.execute(() -> {
+                engine.stepDownIfReplaced(vpn);
+                maintenance.signal();
+            });
+        });
     }
 
     /** Joins the cluster, or records why that failed. Returns false if it is to be tried again. */
@@ -124,6 +132,7 @@ public final class ClusterRoutes implements Routes, Membership {
         }
         state = State.JOINED;
         every(MAINTENANCE_INTERVAL, "link maintenance", this::maintain);
+        every(Duration.ofMillis(250), "owner reports", reports::askIfCutOff);
         every(Duration.ofSeconds(1), "link keep-alive", links::secondPassed);
         every(
                 Duration.ofSeconds(1),

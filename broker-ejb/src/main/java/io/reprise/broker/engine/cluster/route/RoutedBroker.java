@@ -29,6 +29,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -53,7 +54,8 @@ public final class RoutedBroker implements Broker {
         this.features = features;
         this.local = routes.local();
         this.routing = new RoutedRouting(routes);
-        this.cluster = new ClusterView(routes, routes.peers(), routes.engine().owners(), routes::absence);
+        this.cluster = new ClusterView(
+                routes, routes.peers(), routes.engine().owners(), routes::absence, new VpnHandovers(routes));
         features.routeThrough(Routing.class, routing);
         features.routeThrough(Redelivery.class, new RoutedRedelivery(routes));
         features.routeThrough(Replay.class, RoutedManagement.replay(routes));
@@ -176,7 +178,7 @@ public final class RoutedBroker implements Broker {
                 .toList();
     }
 
-    /** A VPN that another node owns is healthy here if that node can be reached. */
+    /** A VPN that another node owns is healthy here if that node can be reached and can serve it. */
     private HealthCheck routed(HealthCheck check) {
         ClusterVpn vpn =
                 check.name().startsWith(VPN_CHECK) ? routes.known(check.name().substring(VPN_CHECK.length())) : null;
@@ -184,13 +186,22 @@ public final class RoutedBroker implements Broker {
         if (vpn == null || target instanceof Target.Local) {
             return check;
         }
-        return target instanceof Target.Remote owner
+        Set<String> confined = vpn.route().wasReached() ? Set.of(vpn.route().vpnName()) : check.vpns();
+        if (!(target instanceof Target.Remote owner)) {
+            return new HealthCheck(
+                    check.name(),
+                    false,
+                    String.valueOf(vpn.route().unavailable().getMessage()),
+                    confined);
+        }
+        String node = "node '" + owner.link().peerNode() + "'";
+        return owner.isDamaged()
                 ? new HealthCheck(
-                        check.name(), true, "served by node '" + owner.link().peerNode() + "'")
-                : new HealthCheck(
                         check.name(),
                         false,
-                        String.valueOf(vpn.route().unavailable().getMessage()));
+                        node + " found its data damaged. See the alarm vpn-not-served and the action repairLog",
+                        confined)
+                : new HealthCheck(check.name(), true, "served by " + node, confined);
     }
 
     @Override

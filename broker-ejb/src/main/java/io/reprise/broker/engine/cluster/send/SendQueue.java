@@ -17,6 +17,7 @@ import io.reprise.broker.model.work.SerialWork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.PriorityQueue;
@@ -45,10 +46,11 @@ public final class SendQueue {
     private final SerialWork resumption;
     private final Queue<Queued> waiting = new PriorityQueue<>(Comparator.comparingLong(Queued::number));
     private final Set<PendingSend> unanswered = ConcurrentHashMap.newKeySet();
+    private final Set<Queued> running = new HashSet<>();
     private @Nullable Target current;
     private boolean currentRefuses;
     private boolean resuming;
-    private int running;
+    private @Nullable Long replacedNanos;
     private long lastNumber;
     private long usedBytes;
 
@@ -135,7 +137,7 @@ public final class SendQueue {
         Target target;
         synchronized (this) {
             queued = new Queued(++lastNumber, creditBytes, send);
-            target = waiting.isEmpty() && !resuming ? claimTarget() : null;
+            target = waiting.isEmpty() && !resuming ? claimTarget(queued) : null;
             if (target == null) {
                 waiting.add(queued);
             }
@@ -166,21 +168,24 @@ public final class SendQueue {
     }
 
     /** A new owner is used only when the previous one has no request left that could come back. */
-    private synchronized @Nullable Target claimTarget() {
+    private synchronized @Nullable Target claimTarget(Queued queued) {
         Target target = route.target();
-        if (target == null || (target.equals(current) ? currentRefuses : running > 0)) {
+        if (target == null || (target.equals(current) ? currentRefuses : !running.isEmpty())) {
             return null;
         }
         current = target;
+        replacedNanos = null;
         currentRefuses = false;
-        running++;
+        running.add(queued);
         return target;
     }
 
     private void start(Queued queued, Target target) {
         attempt(queued.send(), target, outcome -> {
             synchronized (this) {
-                running--;
+                if (!running.remove(queued)) {
+                    return;
+                }
                 if (outcome == null) {
                     currentRefuses = true;
                     waiting.add(queued);
@@ -225,7 +230,7 @@ public final class SendQueue {
         if (refusal != null) {
             return () -> finish(queued, new Rejected(refusal.code(), String.valueOf(refusal.getMessage())));
         }
-        Target target = claimTarget();
+        Target target = claimTarget(queued);
         if (target == null) {
             return null;
         }
@@ -236,8 +241,13 @@ public final class SendQueue {
 
     /** Resumes or rejects waiting sends. Never blocks. */
     public void maintain() {
+        takeAbandoned()
+                .forEach(queued -> finish(
+                        queued,
+                        new Unknown(
+                                "Another node took over VPN '" + route.vpnName() + "' while this was being stored")));
         synchronized (this) {
-            if (running == 0 && !Objects.equals(current, route.target())) {
+            if (running.isEmpty() && !Objects.equals(current, route.target())) {
                 // Releases the state of an ended epoch.
                 current = null;
             }
@@ -246,6 +256,20 @@ public final class SendQueue {
             }
         }
         resumption.signal();
+    }
+
+    /** The committer of a replaced local epoch may hang in the database driver. It is fenced, so later sends cannot overtake it. */
+    private synchronized List<Queued> takeAbandoned() {
+        if (!(current instanceof Target.Local own) || !route.isSuperseded(own.epoch())) {
+            replacedNanos = null;
+        } else if (replacedNanos == null) {
+            replacedNanos = System.nanoTime();
+        } else if (System.nanoTime() - replacedNanos >= OwnerRoute.RETURN_LIMIT.toNanos()) {
+            List<Queued> abandoned = List.copyOf(running);
+            running.clear();
+            return abandoned;
+        }
+        return List.of();
     }
 
     /** Reports sends as unknown if the owner has not answered in time. */

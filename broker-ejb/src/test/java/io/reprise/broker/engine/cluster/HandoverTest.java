@@ -1,0 +1,149 @@
+package io.reprise.broker.engine.cluster;
+
+import static io.reprise.broker.engine.cluster.ClusterSteps.alarms;
+import static io.reprise.broker.engine.cluster.ClusterSteps.createQueue;
+import static io.reprise.broker.engine.cluster.ClusterSteps.inBackground;
+import static io.reprise.broker.engine.cluster.ClusterSteps.text;
+import static io.reprise.broker.engine.cluster.ClusterSteps.texts;
+import static io.reprise.broker.engine.cluster.ClusterSteps.unit;
+import static io.reprise.broker.engine.vpn.InMemoryCluster.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.reprise.broker.engine.vpn.InMemoryCluster;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.management.Cluster;
+import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class HandoverTest {
+    private static final String VPN = Broker.DEFAULT_VPN;
+
+    @AutoClose
+    private final InMemoryCluster cluster = InMemoryCluster.start(3);
+
+    private Cluster.Handovers via(int node) {
+        return cluster.node(node).broker().cluster().handovers().orElseThrow();
+    }
+
+    @Test
+    void pipelinedSendsOfEveryNodeAreStoredOnceAndInOrder() {
+        createQueue(cluster.node(0).administration(), "q", "t");
+        AtomicBoolean running = new AtomicBoolean(true);
+        List<CompletableFuture<List<String>>> senders = IntStream.range(0, 3)
+                .mapToObj(node -> inBackground(() -> send(cluster.node(node), running)))
+                .toList();
+
+        // Requested by the owner, the successor and a third node; the election alone would not choose this sequence.
+        try {
+            assertThat(via(0).handOver(VPN, "node2")).isEqualTo(new Cluster.Move(VPN, "node0", "node2"));
+            assertThat(via(1).handOver(VPN, "node1")).isEqualTo(new Cluster.Move(VPN, "node2", "node1"));
+            assertThat(via(0).handOver(VPN, "node2")).isEqualTo(new Cluster.Move(VPN, "node1", "node2"));
+        } finally {
+            running.set(false);
+        }
+
+        List<List<String>> sent = senders.stream().map(CompletableFuture::join).toList();
+        List<String> stored = texts(cluster, "q");
+        for (int node = 0; node < 3; node++) {
+            String prefix = "node" + node;
+            assertThat(stored.stream().filter(text -> text.startsWith(prefix)).toList())
+                    .isEqualTo(sent.get(node));
+        }
+        assertThat(cluster.owner(VPN)).isSameAs(cluster.node(2));
+    }
+
+    private static List<String> send(InMemoryCluster.Node node, AtomicBoolean running) {
+        MessageVpn vpn = node.vpn();
+        List<String> sent = new ArrayList<>();
+        while (running.get()) {
+            List<PendingOutcome> window = new ArrayList<>();
+            for (int i = 0; i < 50; i++) {
+                sent.add(node.name() + " " + sent.size());
+                window.add(vpn.submit(unit(sent.get(sent.size() - 1))));
+            }
+            window.forEach(outcome -> outcome.await().orThrow());
+        }
+        return sent;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void aDeliveryInProgressIsSettledFirstAndANewConsumerWaitsForTheSuccessor(int node) {
+        createQueue(cluster.node(0).administration(), "q", "t");
+        MessageVpn vpn = cluster.node(node).vpn();
+        vpn.commit(unit("first").publish(unit("second").publishes().get(0))).orThrow();
+        BindRequest request = new BindRequest(EndpointKind.QUEUE, "q", "test");
+        Flow flow = vpn.bind(request);
+        DeliverySession session = flow.openSession();
+        Delivery first = Objects.requireNonNull(session.receive(Duration.ofSeconds(30)));
+
+        CompletableFuture<Cluster.Move> move = inBackground(() -> via(1).handOver(VPN, "node1"));
+        soon().until(() -> flow.end().isPresent());
+        CompletableFuture<Flow> next = inBackground(() -> vpn.bind(request));
+        assertRefused(() -> via(0).handOver(VPN, "node2"), ErrorCode.NOT_ALLOWED, "another handover is in progress");
+        vpn.commit(WorkUnit.acknowledging(first)).orThrow();
+        move.join();
+
+        Delivery second = Objects.requireNonNull(next.join().openSession().receive(Duration.ofSeconds(30)));
+        assertThat(text(second)).isEqualTo("second");
+        assertThat(second.deliveryCount()).isEqualTo(first.deliveryCount());
+    }
+
+    @Test
+    void aRefusedHandoverLeavesTheOwnerAlone() {
+        long epoch = cluster.catalog().store(VPN).epoch();
+
+        assertThat(via(1).handOver(VPN, "node0")).isEqualTo(new Cluster.Move(VPN, "node0", "node0"));
+        assertRefused(() -> via(1).handOver("missing", "node1"), ErrorCode.NOT_FOUND, "VPN 'missing' does not exist");
+        assertRefused(() -> via(1).handOver(VPN, "node9"), ErrorCode.NOT_FOUND, "The members are node0, node1, node2");
+        cluster.node(2).loseDatabase();
+        soon().until(() -> !alarms(cluster.node(2), AlarmCode.DATABASE_AWAY).isEmpty());
+        assertRefused(() -> via(1).handOver(VPN, "node2"), ErrorCode.NOT_ALLOWED, "its database is unavailable");
+        cluster.node(0).cut();
+        soon().until(() -> cluster.node(1).peers().members().size() == 2);
+        assertRefused(() -> via(1).handOver(VPN, "node0"), ErrorCode.NOT_ALLOWED, "Node 'node0' is unreachable");
+
+        assertThat(cluster.catalog().store(VPN).epoch()).isEqualTo(epoch);
+        cluster.node(0).vpn().commit(unit("still served")).orThrow();
+    }
+
+    @Test
+    @Tag("system")
+    void theVpnIsServedAgainIfTheSuccessorDoesNotTakeOver() {
+        cluster.catalog().owners().silence("node1");
+
+        assertRefused(() -> via(0).handOver(VPN, "node1"), ErrorCode.NOT_ALLOWED, "it did not take over in time");
+
+        cluster.node(0).vpn().commit(unit("served")).orThrow();
+    }
+
+    private static void assertRefused(Runnable action, ErrorCode code, String reason) {
+        assertThatThrownBy(action::run)
+                .hasMessageContaining(reason)
+                .isInstanceOfSatisfying(
+                        BrokerException.class,
+                        failure -> assertThat(failure.code()).isEqualTo(code));
+    }
+}

@@ -1,0 +1,74 @@
+package io.reprise.broker.web.management.vpn;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.Cluster;
+import io.reprise.broker.web.broker.EngineResource;
+import io.reprise.broker.web.management.ActionBody;
+import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.request.BodyFields;
+import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.semp.SempAnswers;
+import io.reprise.broker.web.semp.SempCall;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Request;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.io.InputStream;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Moves VPNs between the nodes of a cluster. Each action returns when the new owners serve their VPNs. */
+@Path("SEMP/v2")
+@Produces(MediaType.APPLICATION_JSON)
+@Consumes(MediaType.APPLICATION_JSON)
+public final class HandoverResource extends EngineResource {
+    private static final String NODE_NAME = "nodeName";
+
+    @PUT
+    @Path("action/msgVpns/{vpn}/handOver")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
+    public Response handOver(@BeanParam VpnCall call, InputStream json) {
+        BodyFields fields = BodyFields.read(call.semp().uri(), json, Set.of(NODE_NAME));
+        String allowed = "the name of a member of the cluster";
+        fields.require(NODE_NAME, allowed);
+        String node = fields.text(NODE_NAME, allowed).orElse("");
+        fields.problems().throwIfAny();
+        Cluster.Handovers handovers = broker().cluster()
+                .handovers()
+                .orElseThrow(() -> new BrokerException(
+                        ErrorCode.NOT_ALLOWED, "Cannot hand a VPN over: this server is not a node of a cluster"));
+        return SempAnswers.done(call.semp(), attributes(handovers.handOver(call.vpn(), node)));
+    }
+
+    /** A single server is balanced. */
+    @PUT
+    @Path("action/rebalance")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
+    public Response rebalance(@Context UriInfo uri, @Context Request request, InputStream json) {
+        SempCall call = new SempCall(request.getMethod(), uri);
+        ActionBody.requireEmpty(call, json);
+        List<Cluster.Move> moves =
+                broker().cluster().handovers().map(Cluster.Handovers::rebalance).orElse(List.of());
+        return SempAnswers.done(
+                call,
+                Map.of("moves", moves.stream().map(HandoverResource::attributes).toList()));
+    }
+
+    private static Map<String, Object> attributes(Cluster.Move move) {
+        Map<String, Object> attributes = new LinkedHashMap<>();
+        attributes.put(VpnCall.VPN_NAME, move.vpnName());
+        attributes.put("previousOwnerNode", move.fromNode());
+        attributes.put("ownerNode", move.toNode());
+        return attributes;
+    }
+}
