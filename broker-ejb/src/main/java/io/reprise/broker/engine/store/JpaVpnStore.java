@@ -111,6 +111,11 @@ final class JpaVpnStore implements VpnStore {
     }
 
     @Override
+    public long uploadLength(UploadRef upload) {
+        return uploads.length(upload);
+    }
+
+    @Override
     public void deleteUploads(List<UploadRef> dead) {
         uploads.delete(dead);
     }

@@ -98,6 +98,20 @@ final class Uploads {
                 .getSingleResultOrNull();
     }
 
+    /** Measures only the last chunk, because the database reads a chunk to find its length. */
+    long length(UploadRef upload) {
+        return sessions.call(session -> session.createNativeQuery(
+                                "SELECT chunk_no * " + CHUNK_BYTES + " + LENGTH(data) FROM body_chunk"
+                                        + " WHERE vpn = :vpn AND epoch = :epoch AND upload = :upload"
+                                        + " ORDER BY chunk_no DESC LIMIT 1",
+                                Long.class)
+                        .setParameter("vpn", vpn)
+                        .setParameter("epoch", upload.epoch())
+                        .setParameter("upload", upload.upload())
+                        .uniqueResultOptional())
+                .orElse(0L);
+    }
+
     void delete(List<UploadRef> uploads) {
         for (UploadRef upload : uploads) {
             writes.inTransaction(session -> delete(session, upload));

@@ -75,6 +75,9 @@ public interface VpnStore extends AutoCloseable {
     /** Reads an upload's bytes {@code offset} to {@code offset + length}, fewer at its end; null if there are none. Any thread. */
     byte @Nullable [] readUpload(UploadRef upload, int offset, int length);
 
+    /** Returns an upload's length in bytes, or 0 if it does not exist. Any thread. */
+    long uploadLength(UploadRef upload);
+
     /** Deletes uploads that no entry refers to any more. A background thread. Guarded by the owner row [LOG.md L8]. */
     void deleteUploads(List<UploadRef> uploads);
 

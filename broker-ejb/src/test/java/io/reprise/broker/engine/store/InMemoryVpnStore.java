@@ -95,6 +95,22 @@ public final class InMemoryVpnStore implements VpnStore {
         }
     }
 
+    /** Whether the fault set by {@link #failNext} is still to come. */
+    public boolean willFail(Call call) {
+        synchronized (rows) {
+            return faults.containsKey(call);
+        }
+    }
+
+    /** The length of all uploads. */
+    public long uploadedBytes() {
+        synchronized (rows) {
+            return rows.uploads.values().stream()
+                    .mapToLong(upload -> upload.content().length)
+                    .sum();
+        }
+    }
+
     /** Makes the next append end in REFUSED. */
     public void refuseNextAppend(String reason) {
         synchronized (rows) {
@@ -335,6 +351,13 @@ public final class InMemoryVpnStore implements VpnStore {
                     ? null
                     : Arrays.copyOfRange(found.content(), offset, Math.min(found.content().length, offset + length));
         });
+    }
+
+    @Override
+    public long uploadLength(UploadRef upload) {
+        return read(() -> Optional.ofNullable(rows.uploads.get(upload)))
+                .map(found -> found.content().length)
+                .orElse(0);
     }
 
     @Override

@@ -103,6 +103,13 @@ class L4UploadTest {
         assertThat(store.readUpload(underWay, 0, 10)).hasSize(10);
     }
 
+    @Test
+    void measuresAnUploadOfAnyNumberOfChunks() {
+        assertThat(store.uploadLength(upload(new byte[10]))).isEqualTo(10);
+        assertThat(store.uploadLength(upload(new byte[2 * MIB + 3]))).isEqualTo(2 * MIB + 3);
+        assertThat(store.uploadLength(new UploadRef(store.epoch(), 99))).isZero();
+    }
+
     private UploadRef upload(byte[] content) {
         return new UploadRef(store.epoch(), store.upload(content));
     }

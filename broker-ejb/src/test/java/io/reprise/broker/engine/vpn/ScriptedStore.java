@@ -214,6 +214,11 @@ final class ScriptedStore implements VpnStore {
     }
 
     @Override
+    public long uploadLength(UploadRef upload) {
+        return rows.uploadLength(upload);
+    }
+
+    @Override
     public void deleteUploads(List<UploadRef> uploads) {
         rows.deleteUploads(uploads);
         script.uploads.removeAll(uploads);
