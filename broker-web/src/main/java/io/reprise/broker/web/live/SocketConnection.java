@@ -125,6 +125,7 @@ final class SocketConnection implements LiveConnection {
         synchronized (this) {
             replies.aliveDue();
         }
+        outlet.ping();
         work.signal();
     }
 

@@ -12,6 +12,7 @@ import jakarta.websocket.EndpointConfig;
 import jakarta.websocket.MessageHandler;
 import jakarta.websocket.Session;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -105,6 +106,15 @@ final class SubjectSocket extends Endpoint {
                     failed.run();
                 }
             });
+        }
+
+        @Override
+        public void ping() {
+            try {
+                session.getAsyncRemote().sendPing(ByteBuffer.allocate(0));
+            } catch (IOException | IllegalStateException gone) {
+                LOG.log(System.Logger.Level.DEBUG, "a WebSocket was already closed", gone);
+            }
         }
 
         @Override

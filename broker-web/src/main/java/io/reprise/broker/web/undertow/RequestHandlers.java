@@ -11,6 +11,6 @@ public final class RequestHandlers implements ServletExtension {
     public void handleDeployment(DeploymentInfo deployment, ServletContext context) {
         AllowedOrigins origins = AllowedOrigins.parse(System.getProperty(AllowedOrigins.NAME, ""));
         deployment.addInitialHandlerChainWrapper(
-                next -> new OriginGuard(origins, new UrlEscaper(new HeaderNormalizer(next))));
+                next -> new OriginGuard(origins, new UrlEscaper(new HeaderNormalizer(new Http2KeepAlive(next)))));
     }
 }

@@ -7,6 +7,7 @@ import java.io.StringReader;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +22,7 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
     private final BlockingQueue<String> frames = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final CompletableFuture<Integer> closed = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> pinged = new CompletableFuture<>();
     private final StringBuilder begun = new StringBuilder();
     private @Nullable WebSocket socket;
 
@@ -60,6 +62,17 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
             frame = frames.take();
         }
         return frame;
+    }
+
+    boolean wasPinged() {
+        return pinged.isDone();
+    }
+
+    @Override
+    public @Nullable CompletionStage<?> onPing(WebSocket from, ByteBuffer data) {
+        pinged.complete(true);
+        from.request(1);
+        return null;
     }
 
     /** With which code it is closed, waited for. */

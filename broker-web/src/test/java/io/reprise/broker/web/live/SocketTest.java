@@ -240,6 +240,7 @@ class SocketTest {
             server.tick();
 
             assertThat(client.nextOfAny()).isEqualTo(json("{'type':'status','status':'ALIVE'}"));
+            await().until(client::wasPinged);
         }
     }
 
