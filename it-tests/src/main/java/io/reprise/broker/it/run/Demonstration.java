@@ -34,17 +34,18 @@ final class Demonstration {
     /** Runs it once; whether every count matched. */
     boolean matches(@Nullable Failover failover) {
         Counts counts = new Counts();
-        log.switchOn();
-        lateJoining.prepare();
-        correction.prepare();
+        Step.run("create the replay log", log::switchOn);
+        Step.run("prepare the late joiner", lateJoining::prepare);
+        Step.run("prepare the correction", correction::prepare);
+        Runnable publish = () -> publishing.run(run, counts);
         if (failover == null) {
-            publishing.run(run, counts);
+            Step.run("publish the earthquakes", publish);
         } else {
-            failover.during(() -> publishing.run(run, counts), counts);
+            Step.run("publish the earthquakes during a failover", () -> failover.during(publish, counts));
         }
-        lateJoining.run(run, counts);
-        correction.run(counts);
-        stocks.run(counts);
+        Step.run("replay to the late joiner", () -> lateJoining.run(run, counts));
+        Step.run("correct a subscription", () -> correction.run(counts));
+        Step.run("show the stock prices", () -> stocks.run(counts));
         counts.print(out);
         out.println(
                 counts.match() ? "Demonstration: every count matches" : "Demonstration: FAILED, see the counts above");

@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 /** Calls the demonstration's applications, which answer line by line. */
 final class DemonstrationCalls {
 
-    private final HttpClient http = HttpClient.newHttpClient();
+    /** Over HTTP/2, WildFly's read time-out would end an answer that takes more than 90 s. */
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
     private final URI server;
 
     DemonstrationCalls(URI server) {
@@ -35,8 +38,8 @@ final class DemonstrationCalls {
             try (Stream<String> lines = response.body()) {
                 return handOver(lines.iterator(), line);
             }
-        } catch (IOException failure) {
-            throw new UncheckedIOException("The demonstration did not respond: " + failure.getMessage(), failure);
+        } catch (IOException | UncheckedIOException failure) {
+            throw new IllegalStateException(method + " " + path + " did not complete", failure);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("The demonstration was interrupted", interrupted);

@@ -50,26 +50,26 @@ final class Stack {
 
     /** Starts all of it and shows the demonstration; whether its counts matched. */
     boolean start(RunOptions options) {
-        EmbeddedMariaDb startedDatabase = startDatabase(options);
+        EmbeddedMariaDb startedDatabase = Step.get("start the database", () -> startDatabase(options));
         if (options.nodes() == 1) {
-            WildFlyServer single = startServer(options, startedDatabase);
+            WildFlyServer single = Step.get("start the server", () -> startServer(options, startedDatabase));
             out.println("Broker: deploying " + BrokerEar.NAME + " …");
-            single.management().deploy(BrokerEar.file());
+            Step.run("deploy the broker", () -> single.management().deploy(BrokerEar.file()));
             return demonstrate(single, DemonstrationArchive.create(), null);
         }
-        WildFlyCluster nodes = startCluster(options, startedDatabase);
+        WildFlyCluster nodes = Step.get("start the cluster", () -> startCluster(options, startedDatabase));
         Failover failover = new Failover(nodes.node(0), nodes.node(1), out);
-        failover.prepare();
+        Step.run("prepare the failover", failover::prepare);
         boolean matched = demonstrate(
                 nodes.node(1).server(),
                 DemonstrationArchive.create().addClasses(ClusterReceipts.class, ReceiptCollector.class),
                 failover);
-        rejoin(nodes.node(0));
+        Step.run("restart the first node", () -> rejoin(nodes.node(0)));
         return matched;
     }
 
     private boolean demonstrate(WildFlyServer startedServer, WebArchive application, @Nullable Failover failover) {
-        RepriseClient client = deploy(startedServer, application);
+        RepriseClient client = Step.get("deploy the demonstration", () -> deploy(startedServer, application));
         SubjectClient subjects = new SubjectClient(startedServer.httpUri(), ADMIN.name(), ADMIN.password());
         return new Demonstration(startedServer, client, subjects, out).matches(failover);
     }
