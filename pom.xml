@@ -37,9 +37,9 @@
     <version.jakarta.resource>2.1.0</version.jakarta.resource>
     <version.hibernate>6.6.31.Final</version.hibernate>
     <!-- What the EAR carries -->
-    <version.mariadb.driver>3.5.6</version.mariadb.driver>
+    <version.mariadb.driver>3.5.11</version.mariadb.driver>
     <version.flyway>13.12.1</version.flyway>
-    <version.httpclient>5.5.1</version.httpclient>
+    <version.httpclient>5.6.5</version.httpclient>
     <version.hikari>7.0.2</version.hikari>
     <version.roaringbitmap>1.6.29</version.roaringbitmap>
     <version.caffeine>3.3.1</version.caffeine>

@@ -62,7 +62,8 @@
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>preact</artifactId>
-      <version>10.28.0</version>
+      <!-- 10.26.5 to 10.28.1 have CVE-2026-22028, and no later version has a WebJar -->
+      <version>10.26.4</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
