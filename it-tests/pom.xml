@@ -452,7 +452,45 @@
         <campaign.mutations>50000</campaign.mutations>
         <campaign.queues>10000</campaign.queues>
         <campaign.readers>50</campaign.readers>
+        <version.wildfly.oldest>35.0.1.Final</version.wildfly.oldest>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>oldest-wildfly</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>unpack</goal>
+                </goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.wildfly</groupId>
+                      <artifactId>wildfly-dist</artifactId>
+                      <version>${version.wildfly.oldest}</version>
+                      <type>zip</type>
+                      <outputDirectory>${project.build.directory}/oldest-wildfly</outputDirectory>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <campaign.oldestWildFly>${project.build.directory}/oldest-wildfly/wildfly-${version.wildfly.oldest}</campaign.oldestWildFly>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- mvn -Prun verify: see README -->

@@ -103,7 +103,7 @@ final class Session implements AutoCloseable {
         return "Basic " + Base64.getEncoder().encodeToString((name + ":" + password).getBytes(UTF_8));
     }
 
-    private Optional<String> setting(@Nullable String option, String variable) {
+    Optional<String> setting(@Nullable String option, String variable) {
         return Optional.ofNullable(option)
                 .or(() -> Optional.ofNullable(environment.get(variable)).filter(value -> !value.isEmpty()));
     }

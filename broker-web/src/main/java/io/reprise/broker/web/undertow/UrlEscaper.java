@@ -10,6 +10,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Percent-encodes the characters that the listener lets through but {@link java.net.URI}, and so Jakarta REST, rejects. */
 record UrlEscaper(HttpHandler next) implements HttpHandler {
@@ -19,6 +20,10 @@ record UrlEscaper(HttpHandler next) implements HttpHandler {
     private static final Pattern DECODED = Pattern.compile(ILLEGAL + "|\\?|%(?!2[fF]|5[cC])");
 
     private static final HexFormat ESCAPE = HexFormat.of().withPrefix("%").withUpperCase();
+
+    /** The Undertow of older WildFly versions has one query string only. */
+    private static final boolean KEEPS_DECODED_QUERY = Stream.of(HttpServerExchange.class.getMethods())
+            .anyMatch(method -> method.getName().equals("setDecodedQueryString"));
 
     @Override
     public void handleRequest(HttpServerExchange exchange) throws Exception {
@@ -42,7 +47,7 @@ record UrlEscaper(HttpHandler next) implements HttpHandler {
         if (illegalQuery) {
             exchange.setQueryString(escape(exchange.getQueryString(), ILLEGAL, StandardCharsets.ISO_8859_1));
         }
-        if (decoded || (lenient && illegalQuery)) {
+        if (KEEPS_DECODED_QUERY && (decoded || (lenient && illegalQuery))) {
             // Servlets get this form, and Jakarta REST would decode it a second time.
             exchange.setDecodedQueryString(exchange.getQueryString());
         }

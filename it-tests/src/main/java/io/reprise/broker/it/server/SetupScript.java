@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The administrator's script, {@code reprise-setup.cli}: what the kit's own servers get is what it says. Immutable. */
 public final class SetupScript {
@@ -18,7 +19,9 @@ public final class SetupScript {
     private final List<String> replaceCommands;
 
     private SetupScript(List<String> lines) {
-        this.commands = lines.subList(lines.indexOf("batch reprise") + 1, lines.indexOf("run-batch"));
+        Stream<String> limits = lines.stream().filter(line -> line.contains(":write-attribute(name=max-post-size"));
+        List<String> common = lines.subList(lines.lastIndexOf("batch reprise") + 1, lines.indexOf("run-batch"));
+        this.commands = Stream.concat(limits, common.stream()).toList();
         this.replaceCommands = lines.subList(lines.indexOf("batch") + 1, lines.indexOf("holdback-batch reprise"));
     }
 

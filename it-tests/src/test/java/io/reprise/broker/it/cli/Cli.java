@@ -30,6 +30,9 @@ final class Cli {
 
     final Map<String, String> environment = new HashMap<>();
 
+    /** A client for commands that need no broker. */
+    Cli() {}
+
     Cli(String user) {
         environment.put("REPRISE_URL", SharedBroker.httpUri() + "/reprise");
         environment.put("REPRISE_USER", user);

@@ -16,9 +16,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.Properties;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The unpacked {@code reprise-server.zip}, filled in for a new schema, and the commands of docs/installation.md. */
@@ -97,10 +100,39 @@ public final class Installation {
         return run(script, Stream.concat(connect, Stream.of(options)));
     }
 
+    /** The properties as a person types them: one line each, without escapes. */
+    String typedProperties() {
+        return properties.stringPropertyNames().stream()
+                .sorted(Comparator.reverseOrder())
+                .map(key -> key + "=" + properties.getProperty(key) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /** Runs {@code reprise configure} with this text as {@code reprise.properties}. */
+    Ended configure(String text, String... arguments) throws IOException {
+        Files.writeString(scripts.resolve("reprise.properties"), text);
+        Path launcher = scripts.resolve("reprise");
+        Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwxr-xr-x"));
+        return server.run(
+                scripts,
+                launcher.toString(),
+                Stream.concat(Stream.of("configure"), Stream.of(arguments)).toArray(String[]::new));
+    }
+
+    /** Runs the set-up script on the stopped server, and gives this text directly to WildFly's CLI. */
+    Ended setUpWith(String text) throws IOException {
+        Files.writeString(scripts.resolve("reprise.properties"), text);
+        return runCli("offline/reprise-setup.cli", Stream.empty());
+    }
+
     private Ended run(String script, Stream<String> options) throws IOException {
         try (var file = Files.newOutputStream(scripts.resolve("reprise.properties"))) {
             properties.store(file, null);
         }
+        return runCli(script, options);
+    }
+
+    private Ended runCli(String script, Stream<String> options) {
         Stream<String> common =
                 Stream.of("--file=" + script, "--properties=reprise.properties", "--resolve-parameter-values");
         return server.run(

@@ -80,8 +80,9 @@ class SetupScriptIT {
         installation.offline("reprise-setup.cli").assertSuccess();
 
         assertThat(String.join("\n", server.configuration()))
+                .contains("<http-listener name=\"default\" socket-binding=\"http\" max-post-size=\"33554432\"")
                 .contains("RepriseDS", "entries=\"java:/JmsXA java:jboss/DefaultJMSConnectionFactory\"")
-                .doesNotContain("reprise.mode", "reprise.jndi");
+                .doesNotContain("reprise.mode", "reprise.jndi", "reprise.setup");
         assertRefused("reprise-setup.cli", "Refused: there is a datasource RepriseDS already");
         installation.offline("reprise-undo.cli").assertSuccess();
         assertThat(server.configuration()).isEqualTo(stock);
@@ -100,8 +101,42 @@ class SetupScriptIT {
         editConfiguration("entries=\"java:/JmsXA ", "entries=\"java:/OwnName java:/JmsXA ");
         assertRefused("reprise-setup.cli", "Refused: replace mode needs the stock JNDI names");
 
-        editConfiguration("<http-listener ", "<http-listener max-post-size=\"1000000\" ");
+        editConfiguration("<http-listener ", "<http-listener max-post-size=\"9000000\" ");
         assertRefused("reprise-setup.cli", "Refused: the listener 'default' of HTTP has a max-post-size of its own");
+    }
+
+    @Test
+    void readsThePropertiesAsTheyAreMeantAndKeepsLargerRequestLimits() throws Exception {
+        editConfiguration("<http-listener ", "<http-listener max-post-size=\"104857600\" ");
+        editConfiguration("<https-listener ", "<https-listener max-post-size=\"${limit:40000000}\" ");
+        installation.properties().remove("reprise.mode");
+        installation.properties().setProperty("reprise.db.user", "reprise ");
+        installation.properties().setProperty("reprise.db.password", "ab\\cd\"x$y$z$$ü$");
+        String typed = "\uFEFFreprise.mode=replace\r\n" + installation.typedProperties();
+
+        installation.configure(typed, "offline/reprise-setup.cli").assertSuccess();
+
+        assertThat(String.join("\n", server.configuration()))
+                .contains(
+                        "name=\"reprise.mode\" value=\"replace\"",
+                        "user-name=\"reprise\"",
+                        "password=\"ab\\cd&quot;x$y$z$$ü$\"")
+                .contains("max-post-size=\"104857600\"", "max-post-size=\"${limit:40000000}\"");
+        installation.configure(typed, "offline/reprise-undo.cli").assertSuccess();
+        assertThat(String.join("\n", server.configuration()))
+                .contains("max-post-size=\"104857600\"", "max-post-size=\"${limit:40000000}\"")
+                .doesNotContain("reprise");
+    }
+
+    @Test
+    void refusesPropertiesThatWildFlysCliWouldMisread() throws Exception {
+        installation.properties().remove("reprise.mode");
+        Ended marked = installation.setUpWith("\uFEFFreprise.mode=replace\n" + installation.typedProperties());
+        assertThat(marked.status()).isNotZero();
+        assertThat(marked.output()).contains("Refused: reprise.properties starts with a byte order mark");
+
+        installation.properties().setProperty("reprise.db.user", "reprise ");
+        assertRefused("reprise-setup.cli", "Refused: the value of reprise.db.user ends with white space");
     }
 
     private void assertRefused(String script, String reason) throws IOException {

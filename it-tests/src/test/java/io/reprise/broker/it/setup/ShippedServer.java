@@ -40,14 +40,21 @@ public final class ShippedServer implements AutoCloseable {
     public static final int MANAGEMENT_PORT = 9990 + PORT_OFFSET;
     public static final URI HTTP_URI = URI.create("http://127.0.0.1:" + (8080 + PORT_OFFSET));
 
+    private final Path javaHome;
     private ChildProcess server;
 
-    private ShippedServer() {}
+    private ShippedServer(Path javaHome) {
+        this.javaHome = javaHome;
+    }
 
     /** Replaces the previous server. Read-only files are hard links into the distribution; configurations are copies. */
     public static ShippedServer unpack() throws IOException {
+        return unpack(WildFlyHome.fromBuild().folder(), Path.of(System.getProperty("java.home")));
+    }
+
+    /** Replaces the previous server with the given distribution, whose scripts run on the given JDK. */
+    static ShippedServer unpack(Path shipped, Path javaHome) throws IOException {
         FileTree.delete(HOME);
-        Path shipped = WildFlyHome.fromBuild().folder();
         try (Stream<Path> files = Files.walk(shipped)) {
             for (Path file : (Iterable<Path>) files::iterator) {
                 Path target = HOME.resolve(shipped.relativize(file));
@@ -62,7 +69,7 @@ public final class ShippedServer implements AutoCloseable {
                 }
             }
         }
-        return new ShippedServer();
+        return new ShippedServer(javaHome);
     }
 
     /** The configuration that is used, line by line without indents. */
@@ -118,7 +125,12 @@ public final class ShippedServer implements AutoCloseable {
                 new ArrayList<>(List.of(HOME.resolve("bin").resolve(program).toString()));
         command.addAll(List.of(arguments));
         ChildProcess process = ChildProcess.start(new ProcessOrder(
-                program, command, folder, environment(), HOME.resolve(program + ".log"), line -> false));
+                program,
+                command,
+                folder,
+                environment(),
+                HOME.resolve(Path.of(program).getFileName() + ".log"),
+                line -> false));
         if (!process.ended(LIMIT)) {
             process.kill();
             throw new AssertionError(program + " did not end: " + process.lastLines());
@@ -167,6 +179,8 @@ public final class ShippedServer implements AutoCloseable {
         return Map.of(
                 "JBOSS_HOME",
                 HOME.toString(),
+                "JAVA_HOME",
+                javaHome.toString(),
                 "LAUNCH_JBOSS_IN_BACKGROUND",
                 "1",
                 "JAVA_OPTS",

@@ -1,0 +1,149 @@
+package io.reprise.broker.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Runs a server script through WildFly's CLI, with the values of a checked {@code reprise.properties}. */
+@Command(name = "configure", description = "Run a set-up script on WildFly with the values of reprise.properties.")
+final class ConfigureCommand implements Runnable {
+    private static final Pattern KEY = Pattern.compile("(?<=\\$\\{)reprise[.a-zA-Z]+");
+    private static final Pattern KEY_WITHOUT_DEFAULT = Pattern.compile(KEY + "(?=})");
+
+    /** The scripts read these in one mode only, and WildFly rejects a missing one. */
+    private static final String OPTIONAL_KEYS = "reprise\\.cluster\\.(key|trust)Store.*";
+
+    @Parameters(
+            index = "0",
+            paramLabel = "SCRIPT",
+            description = "A script in offline/ changes a stopped server; the others connect to a running one.")
+    private Path script = Path.of("");
+
+    @Parameters(
+            index = "1..*",
+            paramLabel = "OPTION",
+            description = "After --, options for jboss-cli, such as --controller=localhost:10090.")
+    private List<String> cliOptions = new ArrayList<>();
+
+    @Option(names = "--properties", paramLabel = "FILE", description = "Default: reprise.properties")
+    private Path file = Path.of("reprise.properties");
+
+    @Option(names = "--jboss-home", paramLabel = "FOLDER", description = "WildFly's folder. Default: JBOSS_HOME")
+    private @Nullable String home;
+
+    private final Session session;
+
+    ConfigureCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public void run() {
+        try {
+            String commands = new String(session.terminal().read(script), UTF_8);
+            boolean offline = commands.startsWith("embed-server");
+            Map<String, String> values =
+                    SetupProperties.parse(file.toString(), session.terminal().read(file), knownKeys(offline));
+            requireValues(commands, values);
+            execute(values, offline);
+        } catch (IOException failure) {
+            throw ExitCode.FAILED.failure("Cannot run " + script + ": " + failure.getMessage());
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw ExitCode.FAILED.failure("Interrupted while " + script + " was running.");
+        }
+    }
+
+    /** The keys of all scripts, because they share one file. */
+    private Set<String> knownKeys(boolean offline) throws IOException {
+        Path folder = script.toAbsolutePath().normalize().resolveSibling(offline ? ".." : ".");
+        Set<String> keys = new TreeSet<>(Set.of("reprise.server.config"));
+        try (Stream<Path> siblings = Files.list(folder)) {
+            for (Path each : Stream.concat(
+                            Stream.of(script),
+                            siblings.filter(path -> path.toString().endsWith(".cli")))
+                    .toList()) {
+                KEY.matcher(Files.readString(each)).results().forEach(key -> keys.add(key.group()));
+            }
+        }
+        return keys;
+    }
+
+    /** The CLI would write a missing value into the configuration as an unresolved expression. */
+    private void requireValues(String commands, Map<String, String> values) {
+        List<String> missing = KEY_WITHOUT_DEFAULT
+                .matcher(commands)
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .filter(key -> !values.containsKey(key) && !key.matches(OPTIONAL_KEYS))
+                .filter(key -> cliOptions.stream().noneMatch(option -> option.startsWith("-D" + key + "=")))
+                .toList();
+        if (!missing.isEmpty()) {
+            throw ExitCode.USAGE.failure(file + " has no value for " + String.join(", ", missing) + ".");
+        }
+    }
+
+    private void execute(Map<String, String> values, boolean offline) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(wildFlyCli(), "--file=" + script, "--resolve-parameter-values"));
+        if (!offline && !cliOptions.contains("--connect")) {
+            command.add("--connect");
+        }
+        command.addAll(cliOptions);
+        // Only the owner can read a temporary file, whereas anyone can read a command line.
+        Path checked = Files.createTempFile("reprise", ".properties");
+        checked.toFile().deleteOnExit();
+        try {
+            store(values, checked);
+            command.add("--properties=" + checked);
+            int status = new ProcessBuilder(command).inheritIO().start().waitFor();
+            if (status != 0) {
+                throw ExitCode.FAILED.failure(script + " failed with exit code " + status + ".");
+            }
+        } finally {
+            Files.deleteIfExists(checked);
+        }
+    }
+
+    private static void store(Map<String, String> values, Path target) throws IOException {
+        Properties properties = new Properties();
+        values.forEach((key, value) -> properties.setProperty(key, escaped(value)));
+        try (OutputStream out = Files.newOutputStream(target)) {
+            properties.store(out, null);
+        }
+    }
+
+    /** The CLI resolves a value as an expression, and then parses it as a quoted argument. Both steps have escapes. */
+    private static String escaped(String value) {
+        String literal = value.contains("${") ? value : value.replace("$", "$$");
+        return literal.replace("\\", "\\\\").replace("\"", "\\\"");
+    }
+
+    private String wildFlyCli() {
+        String folder = session.setting(home, "JBOSS_HOME")
+                .orElseThrow(
+                        () -> ExitCode.USAGE.failure("WildFly's folder is not given. Set JBOSS_HOME or --jboss-home."));
+        Path cli = Path.of(
+                folder, "bin", System.getProperty("os.name").startsWith("Windows") ? "jboss-cli.bat" : "jboss-cli.sh");
+        if (!Files.exists(cli)) {
+            throw ExitCode.USAGE.failure(folder + " is not a WildFly folder: " + cli + " does not exist.");
+        }
+        return cli.toString();
+    }
+}

@@ -1,0 +1,115 @@
+package io.reprise.broker.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads {@code reprise.properties} as people type it. Given the file directly, WildFly's CLI would keep a byte order mark and
+ * trailing spaces, and drop backslashes. Errors never quote a value, because it may be a password.
+ */
+final class SetupProperties {
+    private static final Pattern ENTRY = Pattern.compile("([^\\s=:]+)\\s*[=:][ \\t]*(.*)", Pattern.DOTALL);
+
+    /** What {@link Properties#store} writes, and so what a generated file contains. */
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:([\\\\:=#! ])|u(\\p{XDigit}{4}))");
+
+    private final String fileName;
+    private final Set<String> knownKeys;
+    private final Map<String, String> values = new LinkedHashMap<>();
+    private int lineNumber;
+
+    private SetupProperties(String fileName, Set<String> knownKeys) {
+        this.fileName = fileName;
+        this.knownKeys = knownKeys;
+    }
+
+    /** Returns the values by key. A key that starts with {@code reprise.} must be one of the known keys. */
+    static Map<String, String> parse(String fileName, byte[] content, Set<String> knownKeys) {
+        SetupProperties reader = new SetupProperties(fileName, knownKeys);
+        reader.decode(content).lines().forEach(reader::read);
+        return reader.values;
+    }
+
+    private String decode(byte[] content) {
+        boolean utf16 = content.length > 1
+                && List.of((short) 0xFEFF, (short) 0xFFFE)
+                        .contains(ByteBuffer.wrap(content).getShort());
+        try {
+            return (utf16 ? UTF_16 : UTF_8)
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(content))
+                    .toString();
+        } catch (CharacterCodingException invalid) {
+            throw ExitCode.USAGE.failure(fileName + " is not valid text. Save it as UTF-8.");
+        }
+    }
+
+    private void read(String rawLine) {
+        lineNumber++;
+        String line = rawLine.replaceFirst("^[\\uFEFF\\h]+", "");
+        if (line.isBlank() || line.startsWith("#") || line.startsWith("!")) {
+            return;
+        }
+        Matcher entry = ENTRY.matcher(line);
+        if (!entry.matches()) {
+            throw refusal("expected key=value.");
+        }
+        String key = entry.group(1);
+        if (key.toLowerCase(Locale.ROOT).startsWith("reprise.") && !knownKeys.contains(key)) {
+            throw refusal("no script reads the key " + key + ". Check its spelling.");
+        }
+        String value = key.toLowerCase(Locale.ROOT).endsWith("password")
+                ? password(key, entry.group(2))
+                : setting(key, entry.group(2));
+        String earlier = values.put(key, value);
+        if (earlier != null && !earlier.equals(value)) {
+            throw refusal(key + " already has another value. Remove one of the two lines.");
+        }
+    }
+
+    private String setting(String key, String text) {
+        String value = text.replaceAll("^\\h+|\\h+$", "");
+        if (value.endsWith("\\")) {
+            throw refusal(key + " ends with a backslash. Write the value on one line.");
+        }
+        return ESCAPE.matcher(isQuoted(value) ? value.substring(1, value.length() - 1) : value)
+                .replaceAll(escape -> Matcher.quoteReplacement(
+                        escape.group(1) != null
+                                ? escape.group(1)
+                                : Character.toString(Integer.parseInt(escape.group(2), 16))));
+    }
+
+    /** A password may contain any character, so nothing is corrected in it. */
+    private String password(String key, String value) {
+        String remedy = " Correct it, or pass the password as ${env.NAME}.";
+        if (!value.equals(value.replaceFirst("\\h$", ""))) {
+            throw refusal(key + " ends with white space, which may or may not be part of it." + remedy);
+        }
+        if (isQuoted(value)) {
+            throw refusal(key + " is in quotes, which may or may not be part of it." + remedy);
+        }
+        if (ESCAPE.matcher(value).find() || value.endsWith("\\")) {
+            throw refusal(key + " has a backslash that may or may not be an escape." + remedy);
+        }
+        return value;
+    }
+
+    private static boolean isQuoted(String value) {
+        return value.matches("\".*\"|'.*'|“.*”");
+    }
+
+    private CommandFailure refusal(String reason) {
+        return ExitCode.USAGE.failure(fileName + ", line " + lineNumber + ": " + reason);
+    }
+}
