@@ -316,7 +316,7 @@ final class Committer implements Runnable {
         try {
             long trimmedBefore = state.log().trimmedCount();
             long trimmedBytesBefore = state.log().trimmedBytes();
-            state.apply(entry.commitNo(), head, entry.bodyBytes());
+            state.apply(entry.commitNo(), head, entry.head().length, entry.bodyBytes());
             heads.committed(head);
             figures = VpnFigures.of(state);
             counters.trimmed(

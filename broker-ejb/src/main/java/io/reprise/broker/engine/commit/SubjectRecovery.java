@@ -18,12 +18,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads back, by heads, what subjects had: the snapshots, wherever they lie, and the newest messages, as far as the log has them without a
- * gap [spec 3.2, LOG.md L28]. Before anyone is served; on the recovering thread.
+ * Reads back, by heads, what subjects had: the snapshots, wherever they lie, and the newest messages, from the {@link HistoryRange}
+ * [LOG.md L28]. Before anyone is served; on the recovering thread.
  */
 final class SubjectRecovery {
     private static final System.Logger LOG = SafeLogger.of(SubjectRecovery.class);
-    private static final int ENTRIES_A_PAGE = 128;
     private static final int SCATTERED_A_PAGE = 1_000;
     private static final long PAGE_BYTES = 4 << 20;
 
@@ -44,12 +43,11 @@ final class SubjectRecovery {
 
     /** Tells heads and live side what was there, in the order of ids. */
     void run(VpnSettings settings, long nowMillis) {
-        long from = keptFrom(settings, nowMillis);
+        HistoryRange range = new HistoryRange(store, state, originCommitNo, settings, nowMillis);
+        long from = range.fromCommitNo();
+        live.recovering(range.missingThroughMsgId());
         long before = scattered(from);
-        for (long page = from; page <= state.lastCommitNo(); page += ENTRIES_A_PAGE) {
-            long through = Math.min(page + ENTRIES_A_PAGE - 1, state.lastCommitNo());
-            store.readHeads(page, through).forEach(entry -> tell(entry, true));
-        }
+        range.forEach(entry -> tell(entry, range.afterMsgId()));
         live.recoveredThrough(state.lastMsgId());
         LOG.log(
                 System.Logger.Level.DEBUG,
@@ -58,44 +56,6 @@ final class SubjectRecovery {
                 before,
                 from,
                 state.lastCommitNo());
-    }
-
-    /**
-     * From which entry on every message is there: back to the age of the history, to its bound, or to the first gap, where an entry was
-     * deleted or compacted. And no further than the origin: in the database that was backed up, numberings went on, with other messages
-     * at the same places. Behind a restored backup each begins anew.
-     */
-    private long keptFrom(VpnSettings settings, long nowMillis) {
-        long oldestMillis = nowMillis - settings.cacheExpireTime().toMillis();
-        long roomBytes = settings.maxCacheBytes();
-        long from = state.lastCommitNo() + 1;
-        while (from > 1) {
-            List<LogEntry> page = store.readHeads(Math.max(1, from - ENTRIES_A_PAGE), from - 1);
-            for (int i = page.size() - 1; i >= 0; i--) {
-                LogEntry entry = page.get(i);
-                roomBytes -= entry.bodyBytes();
-                if (entry.commitNo() != from - 1
-                        || entry.commitNo() <= originCommitNo
-                        || entry.firstMsgId() != 0 && entry.lastTime() < oldestMillis
-                        || roomBytes < 0
-                        || !isWhole(entry)) {
-                    return from;
-                }
-                from--;
-            }
-            if (page.isEmpty()) {
-                return from;
-            }
-        }
-        return from;
-    }
-
-    private static boolean isWhole(LogEntry entry) {
-        EntryHead head = head(entry);
-        return head != null
-                && (entry.firstMsgId() == 0
-                        ? head.messages().isEmpty()
-                        : head.messages().size() == entry.lastMsgId() - entry.firstMsgId() + 1);
     }
 
     private static @Nullable EntryHead head(LogEntry entry) {
@@ -126,17 +86,18 @@ final class SubjectRecovery {
         while (done < commitNos.size()) {
             List<Long> page = commitNos.subList(done, Math.min(commitNos.size(), done + SCATTERED_A_PAGE));
             List<LogEntry> entries = store.readHeads(page, PAGE_BYTES);
-            entries.forEach(entry -> told[0] += tell(entry, false));
+            entries.forEach(entry -> told[0] += tell(entry, Long.MAX_VALUE));
             done += Math.max(1, entries.size());
         }
         return told[0];
     }
 
     /** How many of its messages are snapshots. */
-    private int tell(LogEntry entry, boolean kept) {
+    private int tell(LogEntry entry, long keptAfterMsgId) {
         EntryHead head = head(entry);
         int snapshots = 0;
         for (MessageSlot slot : head == null ? List.<MessageSlot>of() : head.messages()) {
+            boolean kept = slot.msgId() > keptAfterMsgId;
             boolean snapshot =
                     SubjectHeads.isSnapshot(slot) && state.snapshots().contains(slot.msgId());
             if (SubjectHeads.isOnSubject(slot) && (snapshot || kept && !slot.direct())) {

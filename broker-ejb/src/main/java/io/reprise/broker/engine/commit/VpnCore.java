@@ -15,6 +15,8 @@ import io.reprise.broker.engine.live.LiveFeed;
 import io.reprise.broker.engine.log.Effect.Quiesced;
 import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.state.EntryIndex;
+import io.reprise.broker.engine.state.HistoryChanges;
+import io.reprise.broker.engine.state.UnusedUploads;
 import io.reprise.broker.engine.state.VpnFigures;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.store.VpnStore;
@@ -238,7 +240,7 @@ public final class VpnCore {
     }
 
     /**
-     * From which entry on all are kept whole, whoever needs them [spec 3.2].
+     * From which entry on all are kept whole, because live subscribers may still read them.
      *
      * @param tailFrom from where on they are in any case
      */
@@ -246,6 +248,15 @@ public final class VpnCore {
         long msgId = live.keptFromMsgId();
         EntryIndex.Location kept = state.entries().find(msgId);
         return kept.exists() ? Math.min(tailFrom, kept.commitNo()) : tailFrom;
+    }
+
+    /** See {@link LiveFeed#takeHistoryChanges}. */
+    public HistoryChanges takeHistoryChanges() {
+        return live.takeHistoryChanges();
+    }
+
+    public UnusedUploads uploads() {
+        return state.uploads();
     }
 
     /** Forgets the numbering of subjects without a snapshot that were last published to before then; it begins anew. */

@@ -84,11 +84,28 @@ public final class MessageReader {
             StoredContent root = read(alias.rootMsgId());
             return root == null ? null : new StoredContent(slot, root.content());
         }
-        byte[] body = slot.body().upload() == null ? entry.body() : NO_BODY;
+        if (slot.body().upload() != null) {
+            return readUploaded(commitNo, slot);
+        }
+        byte[] body = entry.body();
         byte[] content = body == null ? readRange(commitNo, entry, slot.body()) : content(body, slot);
         return content != null
                 ? new StoredContent(slot, content)
                 : read(msgId, commitNo, bodyLoads.load(commitNo, () -> loadBody(commitNo, entry)));
+    }
+
+    /** Compaction may have moved the content since the head was cached. */
+    private @Nullable StoredContent readUploaded(long commitNo, MessageSlot slot) {
+        try {
+            return new StoredContent(slot, content(NO_BODY, slot));
+        } catch (BrokerException unreadable) {
+            LoadedEntry current = loadWhole(commitNo, ReadAhead.NONE);
+            MessageSlot moved = current == null ? null : current.slot(slot.msgId());
+            if (moved != null && moved.body().equals(slot.body())) {
+                throw unreadable;
+            }
+            return read(slot.msgId(), commitNo, current);
+        }
     }
 
     /** Returns null if the whole entry must be read: it is used often, was compacted since its head was read, or is damaged. */

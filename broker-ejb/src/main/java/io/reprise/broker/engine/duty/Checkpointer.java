@@ -2,6 +2,7 @@ package io.reprise.broker.engine.duty;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.state.Checkpointing;
+import io.reprise.broker.engine.state.HistoryChanges;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.store.CheckpointBatch;
 import java.util.Optional;
@@ -16,6 +17,12 @@ public final class Checkpointer implements Duty {
     private final AtomicLong durableTailFrom;
     private boolean written;
 
+    /** Takes effect in the entry index only when a checkpoint has stored its floor [LOG.md L28]. */
+    private HistoryChanges history = new HistoryChanges();
+
+    /** Stored, but perhaps not applied because the committer did not answer. Applying it twice is harmless. */
+    private HistoryChanges unapplied = new HistoryChanges();
+
     /**
      * @param durableTailFrom set to the lowest entry a recovery needs, whenever that is on disk
      */
@@ -27,32 +34,51 @@ public final class Checkpointer implements Duty {
 
     @Override
     public void runOnce() {
+        HistoryChanges left = unapplied;
+        if (!left.isEmpty()) {
+            core.atBoundary(state -> {
+                new Checkpointing(vpn, state).historyWritten(left);
+                return true;
+            });
+            unapplied = new HistoryChanges();
+        }
         for (int batches = 0; batches < MAX_BATCHES_A_RUN; batches++) {
-            Optional<CheckpointBatch> batch = core.atBoundary(this::copy);
+            history.addAll(core.takeHistoryChanges());
+            boolean required = !written || !history.isEmpty();
+            Optional<CheckpointBatch> batch = core.atBoundary(state -> copy(state, required));
             if (batch.isEmpty() || !write(batch.get())) {
                 return;
             }
         }
     }
 
-    private Optional<CheckpointBatch> copy(VpnState state) {
+    private Optional<CheckpointBatch> copy(VpnState state, boolean required) {
         Checkpointing checkpointing = new Checkpointing(vpn, state);
-        boolean upToDate = written && checkpointing.waiting() == 0 && checkpointing.tailFrom() == durableTailFrom.get();
+        boolean upToDate =
+                !required && checkpointing.waiting() == 0 && checkpointing.tailFrom() == durableTailFrom.get();
         return upToDate ? Optional.empty() : Optional.of(checkpointing.copy());
     }
 
     /** Writes a batch; whether another may be worth it at once. */
     private boolean write(CheckpointBatch batch) {
+        // After the copy, so that the changes cover every entry below the batch's tail_from.
+        history.addAll(core.takeHistoryChanges());
+        batch.checkpoint().historyFloor(history.floorMsgId());
+
         boolean done = false;
         try {
             core.store().writeCheckpoint(batch);
             done = true;
+            unapplied = history;
+            history = new HistoryChanges();
         } finally {
             boolean success = done;
+            HistoryChanges changes = unapplied;
             core.atBoundary(state -> {
                 Checkpointing checkpointing = new Checkpointing(vpn, state);
                 if (success) {
                     checkpointing.written();
+                    checkpointing.historyWritten(changes);
                 } else {
                     checkpointing.notWritten();
                 }
@@ -60,6 +86,7 @@ public final class Checkpointer implements Duty {
             });
         }
         durableTailFrom.set(batch.checkpoint().tailFrom());
+        unapplied = new HistoryChanges();
         written = true;
         int rows = batch.upserts().size() + batch.deletes().size();
         return rows >= Checkpointing.MAX_ROWS;

@@ -1,186 +1,214 @@
 package io.reprise.broker.engine.duty;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.log.BodyLocation;
-import io.reprise.broker.engine.log.Effect.BranchPrepared;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
-import io.reprise.broker.engine.log.MessageSlot;
-import io.reprise.broker.engine.log.Placement;
-import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.engine.state.Checkpointing;
-import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.engine.state.EntryIndex;
+import io.reprise.broker.engine.state.EntryUsage;
 import io.reprise.broker.engine.state.VpnState;
-import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.store.LogEntry;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Rewrites entries of which little is alive, in place, so that a few old messages don't hold a whole log [LOG.md L16]. */
+/** Measures the entries that may have become wasteful, and rewrites those that have [LOG.md L16]. One run at a time. */
 public final class Compactor implements Duty {
-    private static final int LEAST_BODY_BYTES = 16 * 1024;
+    private static final System.Logger LOG = SafeLogger.of(Compactor.class);
+
+    private static final int PAGE_ENTRIES = 256;
+    private static final int PAGE_HEAD_BYTES = 256 << 10;
     private static final int BATCH_ENTRIES = 32;
-    private static final int BATCH_BYTES = 4 << 20;
+    private static final int BATCH_BYTES = 8 << 20;
 
     /** Bounds a run, so that other background tasks get the thread. */
-    private static final int MAX_BATCHES_PER_RUN = 200;
+    private static final int MAX_PAGES_PER_RUN = 200;
+
+    /** While the log grows, entries are left alone for this many runs, because most die by then. */
+    private static final int SETTLING_RUNS = 10;
+
+    private static final int LEAST_EMPTIED_BYTES = 4 << 10;
 
     private final VpnCore core;
+    private final EntryIndex index;
     private final AtomicLong durableTailFrom;
+    private final Deque<Long> recentTails = new ArrayDeque<>();
+
+    /** Rewrites that are not known to be stored. After a failure they are repeated, because the old uploads must go. */
+    private final List<EntryRewrite> batch = new ArrayList<>();
+
+    /** Large rewrites wait for one pass, in case a consumer is about to finish the entry. */
+    private Set<Long> postponed = new HashSet<>();
+
+    private Set<Long> postponedBefore = Set.of();
+    private long next;
+
+    /** An entry as the committer saw it. The heads are null if it is missing or damaged. */
+    private record Examined(
+            long commitNo,
+            long releases,
+            @Nullable EntryHead head,
+            @Nullable EntryHead needed) {}
 
     public Compactor(VpnCore core, AtomicLong durableTailFrom) {
         this.core = core;
+        this.index = core.entries();
         this.durableTailFrom = durableTailFrom;
     }
 
     @Override
     public void runOnce() {
-        for (int batches = 0; batches < MAX_BATCHES_PER_RUN; batches++) {
-            List<Long> candidates = core.atBoundary(state ->
-                    state.entries().mostlyDead(core.keptFrom(durableTailFrom.get()), LEAST_BODY_BYTES, BATCH_ENTRIES));
-            List<LogEntry> batch = read(candidates);
-            if (batch.isEmpty()) {
+        storeBatch();
+        long before = settledBefore();
+        for (int pages = 0; pages < MAX_PAGES_PER_RUN; pages++) {
+            List<Long> due = index.due(next, before, PAGE_ENTRIES);
+            if (due.isEmpty()) {
+                endPass(before);
                 return;
             }
-            compact(batch);
-            // Do not chase a consumer: the entry that it is draining is about to be dead.
-            if (candidates.size() < BATCH_ENTRIES && batch.size() == candidates.size()) {
-                return;
-            }
+            next = compact(due) + 1;
         }
     }
 
-    private List<LogEntry> read(List<Long> commitNos) {
-        List<LogEntry> batch = new ArrayList<>();
-        long bytes = 0;
-        for (int i = 0; i < commitNos.size() && bytes < BATCH_BYTES; i++) {
-            long commitNo = commitNos.get(i);
-            for (LogEntry entry : core.store().readEntries(commitNo, 1, 1)) {
-                if (entry.commitNo() == commitNo) {
-                    batch.add(entry);
-                    bytes += entry.head().length + entry.bodyBytes();
+    private long settledBefore() {
+        long tail = core.keptFrom(durableTailFrom.get());
+        if (!recentTails.isEmpty() && (tail <= recentTails.getLast() || recentTails.getLast() == 0)) {
+            recentTails.clear();
+        }
+        recentTails.addLast(tail);
+        return recentTails.size() > SETTLING_RUNS ? recentTails.removeFirst() : recentTails.getFirst();
+    }
+
+    /** Empties the last entry, which cannot be deleted, and keeps the metric of needed bytes close to the truth. */
+    private void endPass(long before) {
+        long last = core.figures().lastCommitNo();
+        if (last < before && !index.isAlive(last) && index.storedBytes(last) > LEAST_EMPTIED_BYTES) {
+            compact(List.of(last));
+        }
+        List<Long> changed = index.changed(before, PAGE_ENTRIES);
+        if (!changed.isEmpty()) {
+            compact(changed);
+        }
+
+        next = 0;
+        postponedBefore = postponed;
+        postponed = new HashSet<>();
+    }
+
+    /** Handles as many of the entries as fit a page, and returns the last of those. */
+    private long compact(List<Long> commitNos) {
+        Map<Long, LogEntry> rows = new HashMap<>();
+        core.store().readHeads(commitNos, PAGE_HEAD_BYTES).forEach(row -> rows.put(row.commitNo(), row));
+        long last = rows.keySet().stream().max(Long::compare).orElse(commitNos.get(commitNos.size() - 1));
+        List<Long> page =
+                commitNos.stream().filter(commitNo -> commitNo <= last).toList();
+
+        for (Measurement measured : measure(page, rows)) {
+            if (measured.usage().isWasteful() && !postpones(measured)) {
+                rewrite(measured);
+            }
+        }
+        storeBatch();
+        return last;
+    }
+
+    private List<Measurement> measure(List<Long> page, Map<Long, LogEntry> rows) {
+        Map<Long, EntryHead> heads = new HashMap<>();
+        rows.values().stream()
+                .filter(row -> EntryCodec.isIntact(row.head()))
+                .forEach(row -> heads.put(row.commitNo(), EntryCodec.decode(row.head())));
+        List<Examined> examined = core.atBoundary(state -> examine(page, heads, state));
+
+        List<Measurement> measurements = new ArrayList<>();
+        Map<Long, EntryUsage> usages = new HashMap<>();
+        for (Examined entry : examined) {
+            LogEntry row = rows.get(entry.commitNo());
+            if (row != null && entry.head() != null && entry.needed() != null) {
+                Measurement measured = new Measurement(row, entry.head(), entry.needed(), core.store());
+                measurements.add(measured);
+                usages.put(entry.commitNo(), measured.usage());
+            }
+        }
+        core.atBoundary(state -> {
+            examined.forEach(entry -> checkpointing(state)
+                    .entryMeasured(entry.commitNo(), usages.get(entry.commitNo()), entry.releases()));
+            return true;
+        });
+        return measurements;
+    }
+
+    private List<Examined> examine(List<Long> page, Map<Long, EntryHead> heads, VpnState state) {
+        Survivors survivors = new Survivors(state);
+        List<Examined> examined = new ArrayList<>();
+        for (long commitNo : page) {
+            EntryHead head = heads.get(commitNo);
+            examined.add(new Examined(
+                    commitNo, index.releases(commitNo), head, head == null ? null : survivors.of(commitNo, head)));
+        }
+        return examined;
+    }
+
+    private boolean postpones(Measurement measured) {
+        return measured.copiedBytes() > EntryRewrite.MAX_INLINE_BYTES
+                && !postponedBefore.contains(measured.commitNo())
+                && postponed.add(measured.commitNo());
+    }
+
+    private void rewrite(Measurement measured) {
+        long commitNo = measured.commitNo();
+        try {
+            for (LogEntry row : core.store().readEntries(commitNo, 1, 1)) {
+                if (row.commitNo() == commitNo) {
+                    batch.add(new EntryRewrite(core, measured, row));
                 }
             }
+        } catch (BrokerException e) {
+            if (e.code() != ErrorCode.CORRUPT_BODY) {
+                throw e;
+            }
+            skipDamaged(commitNo, e);
         }
-        return batch;
+        if (batch.size() >= BATCH_ENTRIES
+                || batch.stream().mapToLong(EntryRewrite::heldBytes).sum() >= BATCH_BYTES) {
+            storeBatch();
+        }
     }
 
-    /** Rewrites a batch in one transaction. Entries that cannot shrink are marked too, or every run would select them again. */
-    private void compact(List<LogEntry> batch) {
-        Map<Long, EntryHead> heads = compactableHeads(batch);
-        Set<Long> alive = core.atBoundary(state -> alive(heads.values(), state));
-        List<LogEntry> rewritten = new ArrayList<>();
-        for (LogEntry entry : batch) {
-            EntryHead head = heads.get(entry.commitNo());
-            byte[] body = entry.body();
-            if (head != null
-                    && body != null
-                    && !head.messages().stream().allMatch(slot -> alive.contains(slot.msgId()))) {
-                rewritten.add(compacted(entry, head, body, alive));
-            }
+    /** A body is also missing if the entry has died since it was measured. */
+    private void skipDamaged(long commitNo, BrokerException damage) {
+        if (index.isAlive(commitNo)) {
+            LOG.log(System.Logger.Level.WARNING, "Cannot compact log entry " + commitNo + ": " + damage.getMessage());
         }
-        if (!rewritten.isEmpty()) {
-            core.store().rewriteEntries(rewritten);
-        }
-        heads.values().forEach(head -> deleteUploads(head, alive));
         core.atBoundary(state -> {
-            Checkpointing checkpointing = new Checkpointing(core.store().vpn(), state);
-            Stream.concat(batch.stream(), rewritten.stream())
-                    .forEach(entry -> checkpointing.entryRewritten(entry.commitNo(), entry.bodyBytes()));
+            checkpointing(state).entryMeasured(commitNo, null, 0);
             return true;
         });
     }
 
-    private static Map<Long, EntryHead> compactableHeads(List<LogEntry> batch) {
-        Map<Long, EntryHead> heads = new HashMap<>();
-        for (LogEntry entry : batch) {
-            if (entry.body() != null && EntryCodec.isIntact(entry.head())) {
-                heads.put(entry.commitNo(), EntryCodec.decode(entry.head()));
-            }
+    private void storeBatch() {
+        if (batch.isEmpty()) {
+            return;
         }
-        heads.values().removeIf(head -> head.effects().stream().anyMatch(BranchPrepared.class::isInstance));
-        return heads;
+        List<EntryRewrite> rewrites = List.copyOf(batch);
+        core.store().rewriteEntries(rewrites.stream().map(EntryRewrite::row).toList());
+        core.atBoundary(state -> {
+            rewrites.forEach(rewrite -> rewrite.stored(state));
+            return true;
+        });
+        batch.clear();
     }
 
-    /** Uploads of which the rewritten entry no longer knows; after it: a crash in between leaves them to the next start's sweep. */
-    private void deleteUploads(EntryHead head, Set<Long> alive) {
-        Set<UploadRef> dropped = new HashSet<>();
-        Set<UploadRef> kept = new HashSet<>();
-        for (MessageSlot slot : head.messages()) {
-            UploadRef upload = slot.body().upload();
-            if (upload != null) {
-                (alive.contains(slot.msgId()) ? kept : dropped).add(upload);
-            }
-        }
-        dropped.removeAll(kept);
-        if (!dropped.isEmpty()) {
-            core.store().deleteUploads(List.copyOf(dropped));
-        }
-    }
-
-    private static Set<Long> alive(Collection<EntryHead> heads, VpnState state) {
-        Set<Long> alive = new HashSet<>();
-        // Copies are on endpoints that the message was not published to.
-        List<EndpointState> replaying = state.endpoints().stream()
-                .filter(endpoint -> endpoint.replayedMessages() > 0)
-                .toList();
-        for (MessageSlot slot :
-                heads.stream().flatMap(head -> head.messages().stream()).toList()) {
-            boolean inLog = slot.logged() && slot.msgId() > state.log().trimmedThroughMsgId();
-            if (inLog || state.isRoot(slot.msgId())) {
-                alive.add(slot.msgId());
-            }
-            for (Placement placement : slot.placements()) {
-                EndpointState endpoint = state.endpoint(placement.endpointId());
-                if (endpoint != null && endpoint.holds(slot.msgId())) {
-                    alive.add(slot.msgId());
-                }
-            }
-            if (replaying.stream().anyMatch(endpoint -> endpoint.holds(slot.msgId()))) {
-                alive.add(slot.msgId());
-            }
-        }
-        return alive;
-    }
-
-    /** The same entry with its survivors only: same number, nonce, ids and effects. */
-    private static LogEntry compacted(LogEntry entry, EntryHead head, byte[] body, Set<Long> alive) {
-        WireWriter survivors = new WireWriter(entry.bodyBytes() / 2);
-        List<MessageSlot> slots = new ArrayList<>();
-        for (MessageSlot slot : head.messages()) {
-            if (!alive.contains(slot.msgId())) {
-                continue;
-            }
-            BodyLocation at = slot.body();
-            if (at.upload() == null) {
-                BodyLocation moved = new BodyLocation(null, survivors.size(), at.length(), at.crc32c());
-                survivors.writeRaw(body, at.offset(), at.length());
-                slots.add(slot.withBody(moved));
-            } else {
-                slots.add(slot);
-            }
-        }
-        byte[] compactBody = survivors.toByteArray();
-        EntryHead compactHead = new EntryHead(
-                head.lastMsgId(), head.lastTimeMillis(), head.loggedCount(), head.loggedBytes(), slots, head.effects());
-        return new LogEntry(
-                entry.vpn(),
-                entry.commitNo(),
-                entry.epoch(),
-                entry.nonce(),
-                entry.firstMsgId(),
-                entry.lastMsgId(),
-                entry.firstTime(),
-                entry.lastTime(),
-                compactBody.length,
-                EntryCodec.encode(compactHead),
-                compactBody);
+    private Checkpointing checkpointing(VpnState state) {
+        return new Checkpointing(core.store().vpn(), state);
     }
 }

@@ -32,8 +32,9 @@ public final class Reclaimer implements Duty {
             // The committer goes on in between.
         }
         for (int batches = 0; batches < MAX_BATCHES_A_RUN; batches++) {
-            List<Long> dead =
-                    core.atBoundary(state -> state.entries().dead(core.keptFrom(durableTailFrom.get()), BATCH));
+            // The store keeps the last entry, which the compactor empties.
+            List<Long> dead = core.atBoundary(state ->
+                    state.entries().dead(Math.min(core.keptFrom(durableTailFrom.get()), state.lastCommitNo()), BATCH));
             if (dead.isEmpty()) {
                 return;
             }

@@ -3,20 +3,14 @@ package io.reprise.broker.engine.duty;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.UploadRef;
+import io.reprise.broker.engine.state.UnusedUploads;
 import io.reprise.broker.model.store.LogEntry;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 
-/**
- * Deletes uploads that no entry came to refer to [LOG.md L4]. Once after each start: those of dead owners. What this owner
- * uploads in vain it deletes itself when the publish is rejected.
- */
+/** Deletes the uploads that no entry refers to: those of this owner in every run, and those of former owners once [LOG.md L4]. */
 public final class UploadSweeper implements Duty {
-    /** Longer than any publish may take, so that none is swept from under its entry. */
-    private static final Duration LEAST_AGE = Duration.ofMinutes(10);
-
     private final VpnCore core;
     private boolean swept;
 
@@ -26,9 +20,23 @@ public final class UploadSweeper implements Duty {
 
     @Override
     public void runOnce() {
-        if (swept) {
-            return;
+        UnusedUploads uploads = core.uploads();
+        List<UploadRef> decided = uploads.decided();
+        if (!decided.isEmpty()) {
+            // Fails if an entry that may refer to them has an unknown outcome.
+            core.write(draft -> {}).await().orThrow();
+            uploads.settled(decided);
         }
+        List<UploadRef> unused = uploads.unused();
+        core.store().deleteUploads(unused);
+        uploads.deleted(unused);
+
+        if (!swept) {
+            sweepFormerOwners();
+        }
+    }
+
+    private void sweepFormerOwners() {
         List<UploadRef> referenced = new ArrayList<>();
         // After a log repair, only the checkpoint may know a branch's uploads.
         core.atBoundary(state -> List.copyOf(state.branches()))
@@ -43,7 +51,7 @@ public final class UploadSweeper implements Duty {
                 Reclaimer.collect(EntryCodec.decode(entry.head()), referenced);
             }
         }
-        core.store().sweepUploads(new HashSet<>(referenced), LEAST_AGE.toMillis());
+        core.store().sweepUploads(new HashSet<>(referenced));
         swept = true;
     }
 }

@@ -1,12 +1,13 @@
 package io.reprise.broker.engine.live;
 
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.state.HistoryChanges;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The guaranteed messages that are kept for history and recovery, of all subjects, by id [spec 3.2]: within their time, and within the
- * bounds of a subject and of all. The loop's alone, but for {@link #keptFromMsgId}.
+ * bounds of a subject and of all. A subject keeps a suffix of its messages. The loop's alone.
  */
 final class History {
     /** What a message counts for beside its size. */
@@ -27,7 +28,7 @@ final class History {
     private int size;
     private int count;
     private long bytes;
-    private volatile long keptFromMsgId = Long.MAX_VALUE;
+    private HistoryChanges changes = new HistoryChanges();
 
     History(LiveCounters counters, Consumer<Subject> emptied) {
         this.counters = counters;
@@ -44,17 +45,19 @@ final class History {
         return bytes;
     }
 
-    /** The oldest; {@link Long#MAX_VALUE} if there is none. Any thread. */
-    long keptFromMsgId() {
-        return keptFromMsgId;
+    /** Returns the changes since the last call. */
+    HistoryChanges takeChanges() {
+        HistoryChanges taken = changes;
+        changes = new HistoryChanges();
+        changes.raiseFloor(taken.floorMsgId());
+        return taken;
     }
 
     /** Keeps the next message of a subject, if it may be kept; what is there of it already comes right before. */
     void add(Subject subject, MessageSlot slot, LiveLimits limits, long nowMillis) {
         boolean hasContent = slot.body().length() > 0;
         if (!hasContent || limits.keepNone() || limits.isTooOldToKeep(slot.spooledTimeMillis(), nowMillis)) {
-            clear(subject);
-            subject.goneThroughMsgId = slot.msgId();
+            skip(subject, slot);
             return;
         }
         KeptRing ring = subject.kept;
@@ -64,10 +67,18 @@ final class History {
         }
         ring.add(slot.msgId(), slot.spooledTimeMillis(), slot.sizeBytes());
         remember(slot.msgId(), subject);
+        changes.add(slot.msgId());
         count++;
         bytes += slot.sizeBytes() + OVERHEAD_BYTES;
         bound(subject, limits);
         bound(limits);
+    }
+
+    /** The next message of a subject is not kept, so the earlier ones go. */
+    void skip(Subject subject, MessageSlot slot) {
+        clear(subject);
+        subject.goneThroughMsgId = slot.msgId();
+        changes.raiseFloor(slot.msgId());
     }
 
     /** What is too old goes, and what is too much by limits that were lowered. */
@@ -122,8 +133,10 @@ final class History {
         count--;
         bytes -= ring.sizeBytes(0) + OVERHEAD_BYTES;
         subject.goneThroughMsgId = ring.msgId(0);
+        changes.remove(ring.msgId(0));
         ring.removeFirst();
         if (ring.size() == 0) {
+            changes.raiseFloor(subject.goneThroughMsgId);
             subject.kept = null;
         }
     }
@@ -148,14 +161,12 @@ final class History {
         while (size > 0) {
             Subject subject = subjects[first];
             if (subject != null && isKept(subject, ids[first])) {
-                keptFromMsgId = ids[first];
                 return subject;
             }
             subjects[first] = null;
             first = (first + 1) % ids.length;
             size--;
         }
-        keptFromMsgId = Long.MAX_VALUE;
         return null;
     }
 

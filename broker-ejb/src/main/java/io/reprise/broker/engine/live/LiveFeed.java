@@ -2,6 +2,7 @@ package io.reprise.broker.engine.live;
 
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.state.HistoryChanges;
 import io.reprise.broker.model.message.Message;
 
 /** What the live side hears of the log. */
@@ -27,10 +28,13 @@ public interface LiveFeed {
      * A message that was there before: before anyone is served, in the order of ids, on one thread.
      *
      * @param snapshot whether it is its subject's snapshot
-     * @param kept whether it is young enough for the history, if it has a place on its subject. What is kept is whole: every later
-     *     message of the VPN that has a place on a subject is told too, so none may be kept below an id that is missing in the log
+     * @param kept whether it is young enough for the history, if it has a place on its subject. The last message of
+     *     that subject is then told too, but others may be missing
      */
     void recovered(MessageSlot slot, boolean snapshot, boolean kept);
+
+    /** Called before {@link #recovered}, with the newest message that the log no longer has. */
+    default void recovering(long missingThroughMsgId) {}
 
     /** All that was there before has been told; called once, also if there was nothing. What is committed from here on has higher ids. */
     void recoveredThrough(long lastMsgId);
@@ -47,8 +51,13 @@ public interface LiveFeed {
     default void retransmitted(Message message) {}
 
     /**
-     * The oldest message of the history, whose entry and all later ones are kept whole; {@link Long#MAX_VALUE} if it is empty. Any
-     * thread.
+     * The oldest message that subscribers may have to read from the log although the history does not hold it. Its entry and all
+     * later ones are kept whole. {@link Long#MAX_VALUE} if there is none. Any thread.
      */
     long keptFromMsgId();
+
+    /** Returns how the history changed since the last call, including all entries committed so far. Not on the committer's thread. */
+    default HistoryChanges takeHistoryChanges() {
+        return new HistoryChanges();
+    }
 }

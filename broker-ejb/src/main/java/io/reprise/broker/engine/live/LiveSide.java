@@ -7,6 +7,7 @@ import io.reprise.broker.engine.log.DelayedSlots;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.state.HistoryChanges;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.traffic.Meter;
 import io.reprise.broker.model.error.BrokerException;
@@ -148,9 +149,22 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
 
     @Override
     public long keptFromMsgId() {
-        // In this order: what is done is in the history before it is out of the inbox.
+        // In this order: a message is noted as unread before it leaves the inbox.
         long waiting = inbox.fromMsgId();
-        return Math.min(waiting, state.subjects().history().keptFromMsgId());
+        return Math.min(waiting, state.subjects().unread().fromMsgId());
+    }
+
+    @Override
+    public HistoryChanges takeHistoryChanges() {
+        return loop.ask(state.subjects()::takeHistoryChanges);
+    }
+
+    @Override
+    public void recovering(long missingThroughMsgId) {
+        loop.ask(() -> {
+            state.subjects().recovering(missingThroughMsgId);
+            return true;
+        });
     }
 
     // ---- subscribers and publishers ----

@@ -134,6 +134,9 @@ final class LiveState {
             subscriptions.forEach(receivers, this::reportGap);
         } else if (content != null && !receivers.isEmpty()) {
             counters.demoted.increment();
+            if (!content.isInMemory()) {
+                subjects.unread().add(slot.msgId(), now);
+            }
             Update update = new Update(++lastOrder, slot.topic(), content, slot.subject(), slot.msgId());
             subscriptions.forEach(
                     receivers,

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.live;
 
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.state.HistoryChanges;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.ArrayList;
@@ -28,6 +29,11 @@ final class Subjects {
     private long forgottenThroughMsgId;
 
     private long firstKeptMsgId = Long.MAX_VALUE;
+
+    /** The newest message that recovery did not find in the log. */
+    private long missingThroughMsgId;
+
+    private final UnreadContent unread = new UnreadContent();
 
     Subjects(LiveCounters counters) {
         history = new History(counters, this::forgetUnlessMissed);
@@ -68,6 +74,20 @@ final class Subjects {
         return forgottenThroughMsgId;
     }
 
+    UnreadContent unread() {
+        return unread;
+    }
+
+    HistoryChanges takeHistoryChanges() {
+        HistoryChanges changes = history.takeChanges();
+        changes.raiseFloor(forgottenThroughMsgId);
+        return changes;
+    }
+
+    void recovering(long missingThrough) {
+        missingThroughMsgId = missingThrough;
+    }
+
     /** A message that was there before [see {@link LiveFeed#recovered}]. */
     void recovered(MessageSlot slot, boolean isSnapshot, boolean isKept, LiveLimits limits, long nowMillis) {
         Subject subject = orNew(slot.topic());
@@ -77,6 +97,11 @@ final class Subjects {
         if (isKept && isNumbered(slot)) {
             firstKeptMsgId = Math.min(firstKeptMsgId, slot.msgId());
             numbered(subject, slot, limits, nowMillis);
+            if (subject.keptCount() == 1 && slot.subject().seq() > 1) {
+                // Its predecessor may be among the missing messages.
+                subject.goneThroughMsgId =
+                        Math.max(subject.goneThroughMsgId, Math.min(slot.msgId() - 1, missingThroughMsgId));
+            }
         } else if (!subject.isHeadSure) {
             subject.head = slot.subject();
         }
@@ -127,8 +152,7 @@ final class Subjects {
         subject.head = next;
         subject.isHeadSure = true;
         if (isEarly(slot, nowMillis)) {
-            history.clear(subject);
-            subject.goneThroughMsgId = slot.msgId();
+            history.skip(subject, slot);
             return;
         }
         history.add(subject, slot, limits, nowMillis);
@@ -161,6 +185,7 @@ final class Subjects {
     /** What has become too old, or is past limits that were lowered, goes. */
     void age(LiveLimits limits, long nowMillis) {
         history.age(limits, nowMillis);
+        unread.age(nowMillis);
         snapshots.expire(limits, nowMillis, this::forgetUnlessMissed);
         snapshots.bound(limits);
     }

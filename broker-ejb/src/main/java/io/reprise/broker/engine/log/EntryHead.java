@@ -20,4 +20,9 @@ public record EntryHead(
         long loggedCount,
         long loggedBytes,
         List<MessageSlot> messages,
-        List<Effect> effects) {}
+        List<Effect> effects) {
+    /** The same totals with other content. */
+    public EntryHead with(List<MessageSlot> otherMessages, List<Effect> otherEffects) {
+        return new EntryHead(lastMsgId, lastTimeMillis, loggedCount, loggedBytes, otherMessages, otherEffects);
+    }
+}

@@ -44,20 +44,26 @@ public record MessageSlot(
 
     /** The same message elsewhere, as compaction moves it [LOG.md L16]. */
     public MessageSlot withBody(BodyLocation moved) {
-        return with(msgId, subject, moved);
+        return with(msgId, subject, placements, moved);
+    }
+
+    /** The same message on fewer endpoints. */
+    public MessageSlot withPlacements(List<Placement> remaining) {
+        return with(msgId, subject, remaining, body);
     }
 
     /** The same message with the id that an entry gives it. */
     public MessageSlot accepted(long id) {
-        return with(id, subject, body);
+        return with(id, subject, placements, body);
     }
 
     /** The same message at a place on its subject. */
     public MessageSlot onSubject(SubjectPosition position) {
-        return with(msgId, position, body);
+        return with(msgId, position, placements, body);
     }
 
-    private MessageSlot with(long otherId, SubjectPosition otherPosition, BodyLocation otherBody) {
+    private MessageSlot with(
+            long otherId, SubjectPosition otherPosition, List<Placement> otherPlacements, BodyLocation otherBody) {
         return new MessageSlot(
                 otherId,
                 topic,
@@ -68,7 +74,7 @@ public record MessageSlot(
                 spooledTimeMillis,
                 senderExpirationMillis,
                 otherPosition,
-                placements,
+                otherPlacements,
                 otherBody,
                 dmqEligible,
                 deliveryTimeMillis,

@@ -6,6 +6,7 @@ import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.reprise.broker.engine.commit.CommitListener;
+import io.reprise.broker.engine.state.StorageFigures;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.management.AlarmCode;
@@ -89,6 +90,21 @@ public final class EngineMetrics {
     /** Registers what is read from the VPNs' replay logs at each scrape. */
     public void replayLogsFrom(Source<ReplayLogFigures> source) {
         ReplayLogFigures.register(this, once(source));
+    }
+
+    /** Registers the bytes that each served VPN stores and needs. */
+    public void storageFrom(Source<StorageFigures> source) {
+        Source<StorageFigures> look = once(source);
+        gauge(
+                look,
+                "reprise_storage_stored_bytes",
+                "Log entries and large bodies in the database.",
+                StorageFigures::storedBytes);
+        gauge(
+                look,
+                "reprise_storage_needed_bytes",
+                "The part of the stored bytes that is still needed, as last measured.",
+                StorageFigures::neededBytes);
     }
 
     /** Registers what is read from the VPNs' live sides at each scrape. */

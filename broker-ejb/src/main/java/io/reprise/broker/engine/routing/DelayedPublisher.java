@@ -82,6 +82,8 @@ final class DelayedPublisher {
                             || (outcome instanceof CommitOutcome.Stored stored && stored.messages() == 0);
                     if (upload != null && unused) {
                         core.store().deleteUploads(List.of(upload));
+                    } else if (upload != null && outcome instanceof CommitOutcome.Stored) {
+                        core.uploads().decided(upload);
                     }
                 });
     }

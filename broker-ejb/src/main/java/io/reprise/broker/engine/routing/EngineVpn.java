@@ -145,12 +145,14 @@ public final class EngineVpn implements MessageVpn {
         return PendingOutcome.of(new Rejected(code, text));
     }
 
-    /** What was uploaded in vain goes at once; what a fault leaves behind goes at the next start. */
+    /** A rejected upload is deleted at once. The sweeper finds an accepted one that no entry refers to. */
     private void deleteIfRejected(PendingOutcome outcome, @Nullable UploadRef upload, VpnEpoch epoch) {
         if (upload != null) {
             outcome.whenDecided(epoch.background(), how -> {
                 if (how instanceof Rejected) {
                     epoch.core().store().deleteUploads(List.of(upload));
+                } else if (!(how instanceof CommitOutcome.Unknown)) {
+                    epoch.core().uploads().decided(upload);
                 }
             });
         }

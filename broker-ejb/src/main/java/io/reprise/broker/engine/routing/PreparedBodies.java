@@ -2,6 +2,8 @@ package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.deliver.MessageReader;
 import io.reprise.broker.engine.log.BodyLocation;
+import io.reprise.broker.engine.log.Effect;
+import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.engine.state.BranchState;
@@ -24,11 +26,12 @@ record PreparedBodies(List<BranchBody> bodies, @Nullable UploadRef upload) {
     static final PreparedBodies NONE = new PreparedBodies(List.of(), null);
 
     static PreparedBodies read(BranchState branch, VpnStore store, MessageReader reader) {
-        List<MessageSlot> messages = branch.work().messages();
-        if (messages.isEmpty()) {
+        if (branch.work().messages().isEmpty()) {
             return NONE;
         }
-        byte[] entryBody = entryBody(branch.prepareCommitNo(), store);
+        List<LogEntry> entries = store.readEntries(branch.prepareCommitNo(), 1, 1);
+        byte[] entryBody = entryBody(entries);
+        List<MessageSlot> messages = currentSlots(branch, entries);
         List<byte[]> contents = new ArrayList<>(messages.size());
         long sum = 0;
         for (MessageSlot slot : messages) {
@@ -39,8 +42,20 @@ record PreparedBodies(List<BranchBody> bodies, @Nullable UploadRef upload) {
         return sum > MessageEncoding.UPLOAD_FROM_BYTES ? uploaded(messages, contents, store) : inline(contents);
     }
 
-    private static byte[] entryBody(long commitNo, VpnStore store) {
-        List<LogEntry> entries = store.readEntries(commitNo, 1, 1);
+    /** Compaction moves the bodies, so the entry's head locates them. After a log repair only the state has the branch. */
+    private static List<MessageSlot> currentSlots(BranchState branch, List<LogEntry> entries) {
+        if (!entries.isEmpty() && EntryCodec.isIntact(entries.get(0).head())) {
+            for (Effect effect : EntryCodec.decode(entries.get(0).head()).effects()) {
+                if (effect instanceof Effect.BranchPrepared prepared
+                        && prepared.branch().equals(branch.branch())) {
+                    return prepared.work().messages();
+                }
+            }
+        }
+        return branch.work().messages();
+    }
+
+    private static byte[] entryBody(List<LogEntry> entries) {
         byte[] body = entries.isEmpty() ? null : entries.get(0).body();
         return body == null ? new byte[0] : body;
     }

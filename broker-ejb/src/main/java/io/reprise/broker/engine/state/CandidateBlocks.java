@@ -22,18 +22,21 @@ final class CandidateBlocks {
         }
     }
 
-    /** Returns up to {@code max} matching entries before {@code tailFrom}, in order. Drops the blocks that have no match. */
-    List<Long> select(long tailFrom, int max, EntryTest wanted) {
+    /** Returns up to {@code max} matching entries from {@code from} and before {@code tailFrom}, in order. Drops the blocks that have no match. */
+    List<Long> select(long from, long tailFrom, int max, EntryTest wanted) {
         List<Long> selected = new ArrayList<>();
         lastAdded = null;
-        Iterator<IndexBlock> candidates = blocks.headMap(tailFrom).values().iterator();
+        Iterator<IndexBlock> candidates = blocks.subMap(
+                        Math.min(IndexBlock.firstCommitOfBlockWith(from), tailFrom), tailFrom)
+                .values()
+                .iterator();
         while (selected.size() < max && candidates.hasNext()) {
             IndexBlock block = candidates.next();
             boolean matched = false;
             for (int slot = 0; slot < block.filled && selected.size() < max; slot++) {
                 if (wanted.test(block, slot)) {
                     matched = true;
-                    if (block.firstCommitNo + slot < tailFrom) {
+                    if (block.firstCommitNo + slot >= from && block.firstCommitNo + slot < tailFrom) {
                         selected.add(block.firstCommitNo + slot);
                     }
                 }

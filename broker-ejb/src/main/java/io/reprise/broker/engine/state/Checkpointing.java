@@ -54,7 +54,7 @@ public final class Checkpointing {
 
     /** How many rows wait to be written. */
     public int waiting() {
-        return state.dirty().size();
+        return state.dirty().size() + (state.entries().hasMuchUnsaved() ? 1 : 0);
     }
 
     /** Copies the next batch. */
@@ -62,7 +62,15 @@ public final class Checkpointing {
         return copy(MAX_ROWS);
     }
 
+    /** Puts the open block of the entry index into the next batch, so that {@code tail_from} can pass its entries. */
+    void saveOpenBlock() {
+        state.dirty().markFull(state.entries().saveOpenBlock());
+    }
+
     CheckpointBatch copy(int maxRows) {
+        if (state.entries().hasMuchUnsaved()) {
+            saveOpenBlock();
+        }
         List<Object> upserts = new ArrayList<>();
         List<Object> deletes = new ArrayList<>();
         List<Long> deletedEndpoints = new ArrayList<>();
@@ -104,12 +112,30 @@ public final class Checkpointing {
 
     /** Entries are gone from the database. */
     public void entriesDeleted(List<Long> commitNos) {
-        state.forgetEntries(commitNos);
+        state.entries().forget(commitNos).forEach(this::blockChanged);
+    }
+
+    /** See {@link EntryIndex#measured}. Only a first measurement is worth a row; recovery finds out that a later one is due. */
+    public void entryMeasured(long commitNo, @Nullable EntryUsage usage, long releases) {
+        if (state.entries().measured(commitNo, usage, releases)) {
+            blockChanged(commitNo);
+        }
     }
 
     /** An entry below {@code tail_from} was rewritten shorter. */
-    public void entryRewritten(long commitNo, int bodyBytes) {
-        state.shrinkEntry(commitNo, bodyBytes);
+    public void entryRewritten(long commitNo, EntryUsage usage, boolean hasUploads) {
+        state.entries().rewritten(commitNo, usage, hasUploads);
+        blockChanged(commitNo);
+    }
+
+    /** No entry caused the change, so it must not take {@code tail_from} back to the last one. */
+    private void blockChanged(long commitNo) {
+        state.dirty().mark(new BlockKey(IndexBlock.firstCommitOfBlockWith(commitNo)), state.lastCommitNo() + 1);
+    }
+
+    /** A checkpoint with the floor of these changes is on disk. */
+    public void historyWritten(HistoryChanges changes) {
+        state.references().apply(changes);
     }
 
     private Checkpoint header() {

@@ -47,7 +47,7 @@ final class DirtyUnits {
         }
     }
 
-    /** A block of the entry index has filled. */
+    /** A block of the entry index has filled, or its row must otherwise be in the next checkpoint. */
     void markFull(long firstCommitNo) {
         newBlocks.add(firstCommitNo);
     }

@@ -5,17 +5,24 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.ObjIntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which entries the log holds, in which of them a message lies, and which nobody needs any more [LOG.md L15, L16]. The
  * committer changes it; delivery threads look messages up. Guarded by its own monitor, held for microseconds.
  */
 public final class EntryIndex {
+    /** The open block is checkpointed when its unsaved entries store this much, so that they can be reclaimed. */
+    private static final int MAX_UNSAVED_BYTES = 256 << 10;
+
     private final TreeMap<Long, IndexBlock> byCommit = new TreeMap<>();
     private final TreeMap<Long, IndexBlock> byMsgId = new TreeMap<>();
     private final CandidateBlocks reclaimable = new CandidateBlocks();
-    private final CandidateBlocks compactable = new CandidateBlocks();
+    private final UsageIndex usage;
 
     private final LoggedIndex logged;
 
@@ -23,6 +30,8 @@ public final class EntryIndex {
     private int foundSlot;
     private boolean recounting;
     private long entries;
+    private long appendedBytes;
+    private long unsavedBytes;
     private long nextMsgId = 1;
 
     EntryIndex() {
@@ -32,6 +41,7 @@ public final class EntryIndex {
     /** @param order of commit numbers, by which blocks with logged entries are found: the natural one, watched by whom it concerns */
     EntryIndex(Comparator<Long> order) {
         logged = new LoggedIndex(this, order);
+        usage = new UsageIndex(logged);
     }
 
     /** What of it the replay log holds. Any thread. */
@@ -90,8 +100,7 @@ public final class EntryIndex {
                 block,
                 (known, loaded) -> loaded.firstCommitNo > known.firstCommitNo ? loaded : known);
         entries += block.existing;
-        nextMsgId = Math.max(
-                nextMsgId, block.firstMsgId(IndexBlock.ENTRIES - 1) + block.messages.getInt(IndexBlock.ENTRIES - 1));
+        nextMsgId = Math.max(nextMsgId, block.nextMsgId());
     }
 
     /** Notes a new entry, the next in order; whether it filled its block. One that is there already is left as it is. */
@@ -131,9 +140,34 @@ public final class EntryIndex {
         return block.isFull();
     }
 
+    /** Whether an entry was appended or loaded, even if it has been deleted since. */
+    synchronized boolean knows(long commitNo) {
+        IndexBlock block = blockWith(commitNo);
+        return block != null && block.slot(commitNo) < block.filled;
+    }
+
+    /**
+     * Sets the usage of the entry that was just appended.
+     *
+     * @param unreferenced how many of its messages only the history may need
+     */
+    synchronized void estimated(long commitNo, EntryUsage estimate, int unreferenced) {
+        appendedBytes += estimate.storedBytes();
+        update(commitNo, (block, slot) -> {
+            setUsage(block, slot, estimate);
+            block.usage.addReleases(slot, unreferenced);
+            // An upload can be much larger than the part that its entry refers to.
+            long bytes = block.has(slot, IndexBlock.UPLOADS) ? MAX_UNSAVED_BYTES : estimate.storedBytes();
+            unsavedBytes = block.isFull() ? 0 : unsavedBytes + bytes;
+        });
+    }
+
     /** One more reference to the entry a message lies in. */
     synchronized void refer(long msgId) {
         changeEntryOf(msgId, 1);
+        if (recounting && locate(msgId)) {
+            usage.found(foundBlock, foundSlot, msgId);
+        }
     }
 
     /** One reference fewer to the entry a message lies in. */
@@ -158,7 +192,14 @@ public final class EntryIndex {
      * @param sizeBytes their bytes
      */
     synchronized void trim(long throughMsgId, long messages, long sizeBytes) {
-        logged.trim(throughMsgId, messages, sizeBytes, (block, slot, gone) -> change(block, slot, (int) -gone));
+        // Classifying an entry asks the log what it holds, so that must wait until the log is trimmed.
+        List<Runnable> releases = new ArrayList<>();
+        logged.trim(
+                throughMsgId,
+                messages,
+                sizeBytes,
+                (block, slot, gone) -> releases.add(() -> change(block, slot, (int) -gone)));
+        releases.forEach(Runnable::run);
     }
 
     private void changeEntryOf(long msgId, int by) {
@@ -187,7 +228,7 @@ public final class EntryIndex {
     }
 
     private void change(long commitNo, int by) {
-        IndexBlock block = commitNo < 0 ? null : byCommit.get(IndexBlock.firstCommitOfBlockWith(commitNo));
+        IndexBlock block = commitNo < 0 ? null : blockWith(commitNo);
         if (block != null) {
             change(block, block.slot(commitNo), by);
         }
@@ -197,24 +238,31 @@ public final class EntryIndex {
         if ((block.flags[slot] & IndexBlock.EXISTS) == 0) {
             return;
         }
+        usage.subtract(block, slot);
         block.references.set(slot, block.references.get(slot) + by);
-        // An entry that is referred to again can go from dead to mostly dead. A recount classifies at its end.
+        // A recount classifies at its end.
         if (!recounting) {
+            if (by < 0) {
+                block.usage.addReleases(slot, -by);
+            }
             classify(block, slot);
         }
     }
 
     private void classify(IndexBlock block, int slot) {
+        usage.add(block, slot);
         if (block.isDead(slot)) {
             reclaimable.add(block);
-        } else if (block.isMostlyDead(slot)) {
-            compactable.add(block);
         }
+    }
+
+    private @Nullable IndexBlock blockWith(long commitNo) {
+        return byCommit.get(IndexBlock.firstCommitOfBlockWith(commitNo));
     }
 
     /** What keeps an entry alive; 0 if it is dead or not there. */
     synchronized int references(long commitNo) {
-        IndexBlock block = byCommit.get(IndexBlock.firstCommitOfBlockWith(commitNo));
+        IndexBlock block = blockWith(commitNo);
         return block == null ? 0 : block.references.getInt(block.slot(commitNo));
     }
 
@@ -228,6 +276,7 @@ public final class EntryIndex {
         for (IndexBlock block : byCommit.values()) {
             for (int slot = 0; slot < block.filled; slot++) {
                 block.references.set(slot, (int) logged.held(block, slot));
+                usage.beginRecount(block, slot);
             }
         }
     }
@@ -239,16 +288,17 @@ public final class EntryIndex {
                 classify(block, slot);
             }
         }
+        usage.endRecount(byCommit.values());
     }
 
     /** Entries below {@code tailFrom} that nobody needs, at most {@code max}, rising. */
     public synchronized List<Long> dead(long tailFrom, int max) {
-        return reclaimable.select(tailFrom, max, IndexBlock::isDead);
+        return reclaimable.select(0, tailFrom, max, IndexBlock::isDead);
     }
 
     /** Whether an entry has content in uploads, which go with it. */
     public synchronized boolean hasUploads(long commitNo) {
-        IndexBlock block = byCommit.get(IndexBlock.firstCommitOfBlockWith(commitNo));
+        IndexBlock block = blockWith(commitNo);
         return block != null && (block.flags[block.slot(commitNo)] & IndexBlock.UPLOADS) != 0;
     }
 
@@ -265,68 +315,135 @@ public final class EntryIndex {
         return result;
     }
 
-    /** Entries were deleted from the database; the first commit numbers of blocks that are now empty and gone. */
-    synchronized List<Long> forget(List<Long> commitNos) {
-        List<Long> emptied = new ArrayList<>();
+    /** Entries were deleted from the database. Returns the first commit numbers of the blocks that changed. */
+    synchronized Set<Long> forget(List<Long> commitNos) {
+        Set<Long> changed = new TreeSet<>();
         for (long commitNo : commitNos) {
 
-            IndexBlock block = byCommit.get(IndexBlock.firstCommitOfBlockWith(commitNo));
+            IndexBlock block = blockWith(commitNo);
             int slot = block == null ? -1 : block.slot(commitNo);
             if (block == null || (block.flags[slot] & IndexBlock.EXISTS) == 0) {
                 continue;
             }
+            usage.subtract(block, slot);
+            changed.add(block.firstCommitNo);
             block.flags[slot] = 0;
             block.existing--;
             entries--;
             if (block.existing == 0 && block.isFull()) {
                 byCommit.remove(block.firstCommitNo);
                 byMsgId.remove(block.firstMsgId(0), block);
-                emptied.add(block.firstCommitNo);
             }
         }
-        return emptied;
+        return changed;
+    }
+
+    /** Returns up to {@code max} entries of a range that are worth compacting, or may be [LOG.md L16]. */
+    public synchronized List<Long> due(long from, long tailFrom, int max) {
+        return usage.due(from, tailFrom, max);
+    }
+
+    /** Returns up to {@code max} entries that are not {@link #due}, but may need less than was measured. */
+    public synchronized List<Long> changed(long tailFrom, int max) {
+        return usage.changed(tailFrom, max);
+    }
+
+    /** Returns how many blocks the next {@link #dead}, {@link #due} and {@link #changed} examine at most. */
+    synchronized int candidateBlocks() {
+        return reclaimable.size() + usage.candidateBlocks();
+    }
+
+    /** Any thread. */
+    public synchronized StorageFigures storage() {
+        return new StorageFigures(usage.storedBytes(), usage.neededBytes(), appendedBytes);
+    }
+
+    /** Whether an entry is referred to, or is an opening entry. */
+    public synchronized boolean isAlive(long commitNo) {
+        IndexBlock block = blockWith(commitNo);
+        return block != null && block.isAlive(block.slot(commitNo));
+    }
+
+    /** Returns the bytes of an entry's head, body and uploads, or 0 if it does not exist. */
+    public synchronized long storedBytes(long commitNo) {
+        IndexBlock block = blockWith(commitNo);
+        return block == null ? 0 : block.storedBytes(block.slot(commitNo));
+    }
+
+    /** Returns how many references to an entry were released since it was measured. */
+    public synchronized long releases(long commitNo) {
+        IndexBlock block = blockWith(commitNo);
+        return block == null ? 0 : block.usage.releases.get(block.slot(commitNo));
     }
 
     /**
-     * Returns up to {@code max} entries before {@code tailFrom} that are worth compacting [LOG.md L16].
+     * Records a measurement. Returns whether it is the entry's first.
      *
-     * @param leastBodyBytes must be the same in every call, because smaller entries are not examined again
+     * @param measured null if the entry is damaged, and all of it is to count as needed
+     * @param releases the {@link #releases} that the measurement reflects
      */
-    public synchronized List<Long> mostlyDead(long tailFrom, int leastBodyBytes, int max) {
-        return compactable.select(
-                tailFrom,
-                max,
-                (block, slot) -> block.bodyBytes.get(slot) >= leastBodyBytes && block.isMostlyDead(slot));
+    synchronized boolean measured(long commitNo, @Nullable EntryUsage measured, long releases) {
+        IndexBlock known = blockWith(commitNo);
+        boolean first = known != null && known.has(known.slot(commitNo), IndexBlock.UNMEASURED);
+        update(commitNo, (block, slot) -> {
+            block.set(slot, IndexBlock.UNMEASURED, false);
+            block.usage.addReleases(slot, -releases);
+            if (measured == null) {
+                block.usage.wasteBytes.set(slot, 0);
+            } else {
+                setUsage(block, slot, measured);
+            }
+        });
+        return first;
     }
 
-    /** Returns how many blocks the next {@link #dead} and {@link #mostlyDead} examine at most. */
-    synchronized int candidateBlocks() {
-        return reclaimable.size() + compactable.size();
+    synchronized void rewritten(long commitNo, EntryUsage rewritten, boolean hasUploads) {
+        update(commitNo, (block, slot) -> {
+            block.set(slot, IndexBlock.UPLOADS, hasUploads);
+            setUsage(block, slot, rewritten);
+        });
     }
 
-    /** An entry was rewritten with a shorter body. */
-    synchronized void shrunk(long commitNo, int bodyBytes) {
-        IndexBlock block = byCommit.get(IndexBlock.firstCommitOfBlockWith(commitNo));
-        if (block != null) {
-            int slot = block.slot(commitNo);
-            block.bodyBytes.set(slot, bodyBytes);
-            block.referencesWhenCompacted.set(slot, block.references.get(slot));
+    private static void setUsage(IndexBlock block, int slot, EntryUsage measured) {
+        block.bodyBytes.set(slot, measured.bodyBytes());
+        block.set(slot, IndexBlock.PER_REFERENCE, measured.perReference());
+        block.usage.set(slot, block.messages.getInt(slot), measured);
+    }
+
+    private void update(long commitNo, ObjIntConsumer<IndexBlock> change) {
+        IndexBlock block = blockWith(commitNo);
+        if (block != null && block.has(block.slot(commitNo), IndexBlock.EXISTS)) {
+            usage.subtract(block, block.slot(commitNo));
+            change.accept(block, block.slot(commitNo));
+            classify(block, block.slot(commitNo));
         }
     }
 
-    /** The bytes of a full block. */
     synchronized byte[] serialize(long firstCommitNo) {
-        return Objects.requireNonNull(byCommit.get(firstCommitNo)).serialize();
+        return IndexBlockCodec.encode(Objects.requireNonNull(byCommit.get(firstCommitNo)));
+    }
+
+    /** Whether the open block should be checkpointed before it is full. */
+    synchronized boolean hasMuchUnsaved() {
+        return unsavedBytes >= MAX_UNSAVED_BYTES;
+    }
+
+    /** Notes that every checkpoint from now on contains the open block as far as it is filled. Returns its first commit number. */
+    synchronized long saveOpenBlock() {
+        IndexBlock open = byCommit.lastEntry().getValue();
+        open.saved = open.filled;
+        unsavedBytes = 0;
+        return open.firstCommitNo;
     }
 
     synchronized boolean hasBlock(long firstCommitNo) {
         return byCommit.containsKey(firstCommitNo);
     }
 
-    /** The first commit of the block that is still being filled: no checkpoint has it, so the fold must begin there at the latest. */
+    /** The first commit of the open block that no checkpoint has. The fold must begin there at the latest. */
     synchronized long firstUnsavedCommitNo(long lastCommitNo) {
         long start = IndexBlock.firstCommitOfBlockWith(lastCommitNo);
         IndexBlock block = byCommit.get(start);
-        return block != null && block.isFull() ? start + IndexBlock.ENTRIES : start;
+        return block == null ? start : start + (block.isFull() ? IndexBlock.ENTRIES : block.saved);
     }
 }

@@ -1,14 +1,11 @@
 package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.log.CommitBlock;
-import io.reprise.broker.model.message.MalformedWireException;
-import io.reprise.broker.model.message.WireReader;
-import io.reprise.broker.model.message.WireWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What is known without the database of {@link #ENTRIES} entries in a row: which exist, their first message id and count, the
- * length of their bodies, how many references keep them alive, and what they put into the replay log. 5 to 13 bytes an entry, 16
+ * bytes that they store and need, how many references keep them alive, and what they put into the replay log. 6 to 20 bytes an entry, 16
  * more where anything is logged. Not thread-safe: {@link EntryIndex} guards it.
  */
 final class IndexBlock {
@@ -20,13 +17,11 @@ final class IndexBlock {
     /** Messages of it were put into the replay log; those not trimmed are a reference each [LOG.md L17]. */
     static final int LOGGED = 1 << 3;
 
-    /** A branch was prepared in it: its bodies are not in the directory, and it is not compacted. */
-    static final int PREPARED = 1 << 4;
+    /** Its usage is an estimate that may hide any amount of waste. */
+    static final int UNMEASURED = 1 << 5;
 
-    private static final int FORMAT = 2;
-
-    /** Without what was logged: no broker that wrote it had a replay log. */
-    private static final int FORMAT_WITHOUT_LOG = 1;
+    /** See {@link EntryUsage#perReference}. */
+    static final int PER_REFERENCE = 1 << 6;
 
     final long firstCommitNo;
     private final PackedLongs idOffsets = new PackedLongs(ENTRIES);
@@ -36,9 +31,7 @@ final class IndexBlock {
     final PackedLongs bodyBytes = new PackedLongs(ENTRIES);
     final PackedLongs references = new PackedLongs(ENTRIES);
 
-    /** 0 for an entry that has not been compacted since the recovery. */
-    final PackedLongs referencesWhenCompacted = new PackedLongs(ENTRIES);
-
+    final UsageColumns usage = new UsageColumns();
     final byte[] flags = new byte[ENTRIES];
     /** Null as long as nothing of the block is logged. */
     @Nullable
@@ -46,6 +39,9 @@ final class IndexBlock {
 
     int filled;
     int existing;
+
+    /** How many slots are in the block's row, or will be with the next checkpoint. */
+    int saved;
 
     IndexBlock(long firstCommitNo) {
         this.firstCommitNo = firstCommitNo;
@@ -81,13 +77,34 @@ final class IndexBlock {
         return (flags[slot] & (EXISTS | OPENING)) == EXISTS && references.get(slot) == 0;
     }
 
-    /** Whether at most a quarter is left of what the entry had when it was last written. */
-    boolean isMostlyDead(int slot) {
-        long left = references.get(slot);
-        long compacted = referencesWhenCompacted.get(slot);
-        return (flags[slot] & (EXISTS | PREPARED)) == EXISTS
-                && left > 0
-                && left * 4 <= (compacted == 0 ? messages.get(slot) : compacted);
+    boolean has(int slot, int flag) {
+        return (flags[slot] & flag) != 0;
+    }
+
+    void set(int slot, int flag, boolean value) {
+        flags[slot] = (byte) (value ? flags[slot] | flag : flags[slot] & ~flag);
+    }
+
+    boolean isAlive(int slot) {
+        return has(slot, EXISTS) && !isDead(slot);
+    }
+
+    long storedBytes(int slot) {
+        return has(slot, EXISTS) ? bodyBytes.get(slot) + usage.otherBytes.get(slot) : 0;
+    }
+
+    long neededBytes(int slot) {
+        return isAlive(slot) ? storedBytes(slot) - usage.wasteBytes.get(slot) : 0;
+    }
+
+    /** How many of its messages were needed when it was last measured. */
+    long neededMessages(int slot) {
+        return messages.get(slot) - usage.deadMessages.get(slot);
+    }
+
+    /** The id that follows those of its entries. */
+    long nextMsgId() {
+        return lastMsgId(filled - 1) + 1;
     }
 
     /** The last id that an entry gave; one below its first if it gave none. */
@@ -120,63 +137,5 @@ final class IndexBlock {
 
     boolean holds(int slot, long msgId) {
         return slot < filled && (flags[slot] & EXISTS) != 0 && firstMsgId(slot) <= msgId && msgId <= lastMsgId(slot);
-    }
-
-    byte[] serialize() {
-        WireWriter out = new WireWriter(ENTRIES * 6);
-        out.writeByte(FORMAT);
-        long previous = 0;
-        long previousTime = 0;
-        for (int slot = 0; slot < ENTRIES; slot++) {
-            out.writeByte(flags[slot]).writeVarLong(firstMsgId(slot) - previous);
-            out.writeVarInt(messages.getInt(slot)).writeVarInt(bodyBytes.getInt(slot));
-            previous = firstMsgId(slot);
-            if (logged != null && (flags[slot] & LOGGED) != 0) {
-                out.writeVarInt(logged.messages(slot)).writeVarInt(logged.firstOffset(slot));
-                out.writeVarLong(logged.sizeBytes(slot)).writeVarLong(logged.timeMillis(slot) - previousTime);
-                previousTime = logged.timeMillis(slot);
-            }
-        }
-        return out.toByteArray();
-    }
-
-    /** Reads what {@link #serialize} wrote; {@link MalformedWireException} if it can't be that. */
-    static IndexBlock load(long firstCommitNo, byte[] serialized) {
-        WireReader in = new WireReader(serialized);
-        int format = in.readByte();
-        if (format != FORMAT && format != FORMAT_WITHOUT_LOG) {
-            throw new MalformedWireException("entry block of format " + format + ", known: up to " + FORMAT);
-        }
-        IndexBlock block = new IndexBlock(firstCommitNo);
-        long previous = 0;
-        long previousTime = 0;
-        for (int slot = 0; slot < ENTRIES; slot++) {
-            block.flags[slot] = (byte) in.readByte();
-            previous += in.readVarLong();
-            block.setFirstMsgId(slot, previous);
-            block.messages.set(slot, in.readVarInt());
-            block.bodyBytes.set(slot, in.readVarInt());
-            if ((block.flags[slot] & EXISTS) != 0) {
-                block.existing++;
-            }
-            if ((block.flags[slot] & LOGGED) != 0) {
-                requireLog(format, firstCommitNo);
-                int messages = in.readVarInt();
-                long firstLogged = previous + in.readVarInt();
-                long sizeBytes = in.readVarLong();
-                previousTime += in.readVarLong();
-                block.log(slot, new LoggedPart(messages, sizeBytes, previousTime, firstLogged));
-            }
-        }
-        in.requireEnd();
-        block.filled = ENTRIES;
-        return block;
-    }
-
-    private static void requireLog(int format, long firstCommitNo) {
-        if (format == FORMAT_WITHOUT_LOG) {
-            throw new MalformedWireException("the entry block starting at " + firstCommitNo
-                    + " has logged entries, but its format " + format + " has no replay log information");
-        }
     }
 }

@@ -75,6 +75,7 @@ public final class Recovery {
         long from = 1;
         if (checkpoint != null) {
             from = checkpoint.tailFrom();
+            state.loadHistoryFloor(checkpoint.historyFloor());
             state.loadTotals(checkpoint.lastMsgId(), checkpoint.lastTime(), checkpoint.nextEndpointId());
             state.log()
                     .load(
@@ -115,7 +116,7 @@ public final class Recovery {
                 if (entry.commitNo() != next) {
                     throw missing(next, entry.commitNo());
                 }
-                state.apply(next, head(entry), entry.bodyBytes());
+                state.apply(next, head(entry), entry.head().length, entry.bodyBytes());
                 next++;
             }
             if (entries.isEmpty()) {
@@ -198,7 +199,7 @@ public final class Recovery {
                     EntryCodec.decodeWork(branch.content()),
                     branch.asOf()));
         } else if (row instanceof EntryBlock block) {
-            state.entries().load(IndexBlock.load(block.firstCommitNo(), block.content()));
+            state.entries().load(IndexBlockCodec.decode(block.firstCommitNo(), block.content()));
         } else {
             throw new IllegalStateException("row of " + row.getClass().getName());
         }

@@ -9,15 +9,28 @@ import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import java.util.List;
 import java.util.Set;
+import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
  * What keeps entries of the log alive: messages on endpoints, messages that were moved and have the body of another [LOG.md L13],
- * messages in the replay log, and prepared branches. Not thread-safe, but for {@link #entries()}: the committer's.
+ * messages in the replay log or the history, and prepared branches. Not thread-safe, but for {@link #entries()} and {@link #uploads()}: the committer's.
  */
 final class References {
     private final EntryIndex entries = new EntryIndex();
     /** Messages whose bodies moved ones have, and how many of those there are. */
     private final PackedMap roots = new PackedMap();
+
+    private final Roaring64NavigableMap history = new Roaring64NavigableMap();
+    private final UnusedUploads uploads = new UnusedUploads();
+    private boolean recovering;
+
+    UnusedUploads uploads() {
+        return uploads;
+    }
+
+    void beginRecovery() {
+        recovering = true;
+    }
 
     /** The entries of the log; any thread. */
     EntryIndex entries() {
@@ -30,30 +43,42 @@ final class References {
      *
      * @param endpointIds those that exist
      */
-    boolean append(long commitNo, EntryHead head, int bodyBytes, Set<Long> endpointIds) {
+    boolean append(long commitNo, EntryHead head, int headBytes, int bodyBytes, Set<Long> endpointIds) {
+        if (entries.knows(commitNo)) {
+            return false;
+        }
         LoggedPart logged = LoggedPart.of(head.messages());
         int references = logged.messages();
         int flags = uploads(head.messages()) | (logged.messages() > 0 ? IndexBlock.LOGGED : 0);
+        int unreferenced = 0;
         for (MessageSlot slot : head.messages()) {
-            references += references(slot, endpointIds);
+            int placed = references(slot, endpointIds);
+            references += placed;
+            unreferenced += placed == 0 && !slot.logged() ? 1 : 0;
         }
         for (Effect effect : head.effects()) {
             if (effect instanceof Opened) {
                 flags |= IndexBlock.OPENING;
             } else if (effect instanceof BranchPrepared prepared) {
                 references++;
-                flags |= IndexBlock.PREPARED | uploads(prepared.work().messages());
+                flags |= IndexBlock.UNMEASURED | uploads(prepared.work().messages());
             }
         }
         long firstMsgId = head.messages().isEmpty() ? 0 : head.messages().get(0).msgId();
         int span = head.messages().isEmpty() ? 0 : (int) (lastIdOf(head) - firstMsgId + 1);
-        return entries.append(commitNo, firstMsgId, span, bodyBytes, references, flags, logged);
+        boolean full = entries.append(commitNo, firstMsgId, span, bodyBytes, references, flags, logged);
+        entries.estimated(commitNo, EntryUsage.estimate(head, headBytes, bodyBytes), unreferenced);
+        return full;
     }
 
-    private static int uploads(List<MessageSlot> slots) {
+    /** Notes the uploads of these messages, and returns the flags that they give their entry. */
+    private int uploads(List<MessageSlot> slots) {
         for (MessageSlot slot : slots) {
             if (slot.body().upload() != null) {
-                return IndexBlock.UPLOADS;
+                if (!recovering) {
+                    uploads.referenced(slots);
+                }
+                return IndexBlock.UPLOADS | IndexBlock.UNMEASURED;
             }
         }
         return 0;
@@ -114,8 +139,29 @@ final class References {
         return roots.containsKey(msgId);
     }
 
+    void apply(HistoryChanges changes) {
+        changes.forEach(
+                added -> {
+                    if (!history.contains(added)) {
+                        history.addLong(added);
+                        entries.refer(added);
+                    }
+                },
+                removed -> {
+                    if (history.contains(removed)) {
+                        history.removeLong(removed);
+                        entries.release(removed);
+                    }
+                });
+    }
+
+    boolean isInHistory(long msgId) {
+        return history.contains(msgId);
+    }
+
     /** All are to be counted anew, but those of the replay log, which has these totals; then {@link #buryUnreferenced}. */
     void forget(LogTotals log) {
+        recovering = false;
         roots.clear();
         entries.forgetReferences(log);
     }

@@ -13,10 +13,10 @@ import io.reprise.broker.engine.log.Effect.PublisherAccepted;
 import io.reprise.broker.engine.log.Effect.Recounted;
 import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.Effect.Trimmed;
+import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
-import io.reprise.broker.engine.state.UnitKey.BlockKey;
 import io.reprise.broker.engine.state.UnitKey.BranchKey;
 import io.reprise.broker.engine.state.UnitKey.DeletedEndpointKey;
 import io.reprise.broker.engine.state.UnitKey.PublisherKey;
@@ -24,6 +24,7 @@ import io.reprise.broker.engine.state.UnitKey.TotalKey;
 import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.store.Checkpoint;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -65,6 +66,7 @@ public final class VpnState {
     private long lastMsgId;
     private long lastTimeMillis;
     private long nextEndpointId = 1;
+    private long recoveredHistoryFloor = Checkpoint.NO_HISTORY_FLOOR;
     /**
      * False while a recovery folds: what keeps entries alive, and what branches hold, is counted once at its end, from the sets
      * themselves. Folding it would be wrong: what a branch decided long ago lets go may be held by a later one, whose row is loaded.
@@ -80,12 +82,12 @@ public final class VpnState {
      *
      * @param bodyBytes the length of its body
      */
-    public void apply(long commitNo, EntryHead head, int bodyBytes) {
+    public void apply(long commitNo, EntryHead head, int headBytes, int bodyBytes) {
         lastCommitNo = commitNo;
         lastMsgId = Math.max(lastMsgId, head.lastMsgId());
         lastTimeMillis = Math.max(lastTimeMillis, head.lastTimeMillis());
         log.apply(head);
-        if (references.append(commitNo, head, bodyBytes, endpoints.keySet())) {
+        if (references.append(commitNo, head, headBytes, bodyBytes, endpoints.keySet())) {
             dirty.markFull(IndexBlock.firstCommitOfBlockWith(commitNo));
         }
         for (MessageSlot slot : head.messages()) {
@@ -99,6 +101,11 @@ public final class VpnState {
         for (Effect effect : head.effects()) {
             apply(effect, commitNo);
         }
+    }
+
+    /** Folds an entry whose encoded head is not at hand. */
+    public void apply(long commitNo, EntryHead head, int bodyBytes) {
+        apply(commitNo, head, EntryCodec.encode(head).length, bodyBytes);
     }
 
     private void alias(EndpointState endpoint, MessageSlot slot, long commitNo) {
@@ -241,22 +248,14 @@ public final class VpnState {
         dirty.mark(new DeletedEndpointKey(endpointId), commitNo);
     }
 
-    /** Entries were deleted from the database. */
-    void forgetEntries(List<Long> commitNos) {
-        for (long emptied : references.entries().forget(commitNos)) {
-            dirty.mark(new BlockKey(emptied), lastCommitNo);
-        }
-    }
-
-    /** An entry was rewritten with a shorter body. */
-    void shrinkEntry(long commitNo, int bodyBytes) {
-        references.entries().shrunk(commitNo, bodyBytes);
-        dirty.mark(new BlockKey(IndexBlock.firstCommitOfBlockWith(commitNo)), lastCommitNo);
+    References references() {
+        return references;
     }
 
     /** Begins a fold over a checkpoint: nothing is counted until {@link #endRecovery}. */
     void beginRecovery() {
         countsReferences = false;
+        references.beginRecovery();
     }
 
     /** Counts what keeps each entry alive, from the sets themselves: exact whatever the checkpoint contained. */
@@ -352,6 +351,25 @@ public final class VpnState {
     /** Whether a moved message has this one's body: its entry keeps that [LOG.md L13]. */
     public boolean isRoot(long msgId) {
         return references.isRoot(msgId);
+    }
+
+    /** Whether the history of its subject held a message at the last checkpoint [LOG.md L28]. */
+    public boolean isInHistory(long msgId) {
+        return references.isInHistory(msgId);
+    }
+
+    /** The {@linkplain Checkpoint#historyFloor() history floor} of the checkpoint that was recovered. */
+    public long recoveredHistoryFloor() {
+        return recoveredHistoryFloor;
+    }
+
+    void loadHistoryFloor(long msgId) {
+        recoveredHistoryFloor = msgId;
+    }
+
+    /** May be used by any thread. */
+    public UnusedUploads uploads() {
+        return references.uploads();
     }
 
     /** The entries of the log; may be read by any thread. */

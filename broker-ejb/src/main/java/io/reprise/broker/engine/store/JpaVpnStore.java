@@ -163,8 +163,8 @@ final class JpaVpnStore implements VpnStore {
     }
 
     @Override
-    public int sweepUploads(Set<UploadRef> referenced, long olderThanMillis) {
-        return uploads.sweep(referenced, olderThanMillis);
+    public int sweepUploads(Set<UploadRef> referenced) {
+        return uploads.sweep(referenced);
     }
 
     @Override

@@ -32,7 +32,8 @@ final class SchemaMigration {
             "V9__publishers_of_a_user.sql",
             "V10__client_sessions.sql",
             "V11__doubted_deliveries.sql",
-            "V12__owner_heartbeats.sql");
+            "V12__owner_heartbeats.sql",
+            "V13__history_floor.sql");
 
     private SchemaMigration() {}
 

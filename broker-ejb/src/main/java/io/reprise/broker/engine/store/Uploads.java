@@ -5,6 +5,7 @@ import io.reprise.broker.model.store.BodyChunk;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.hibernate.StatelessSession;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,9 @@ final class Uploads {
     private final OwnerWrites writes;
     private final AtomicLong lastUpload = new AtomicLong();
 
+    /** Uploads whose storing or deletion failed. Each deletion retries them. */
+    private final Set<UploadRef> abandoned = ConcurrentHashMap.newKeySet();
+
     Uploads(Sessions sessions, OwnerWrites writes) {
         this.sessions = sessions;
         this.vpn = writes.vpn();
@@ -32,6 +36,16 @@ final class Uploads {
 
     long store(byte[] content) {
         long upload = lastUpload.incrementAndGet();
+        try {
+            store(upload, content);
+        } catch (RuntimeException e) {
+            abandoned.add(new UploadRef(epoch, upload));
+            throw e;
+        }
+        return upload;
+    }
+
+    private void store(long upload, byte[] content) {
         int chunks = sessions.call(session -> {
             int chunkNo = 0;
             int from = 0;
@@ -43,7 +57,6 @@ final class Uploads {
             return chunkNo;
         });
         confirm(upload, chunks);
-        return upload;
     }
 
     /** Makes the chunks part of what the committer verifies after a reconnect, before it writes an entry for them [LOG.md L9]. */
@@ -113,28 +126,31 @@ final class Uploads {
     }
 
     void delete(List<UploadRef> uploads) {
-        for (UploadRef upload : uploads) {
-            writes.inTransaction(session -> delete(session, upload));
+        abandoned.addAll(uploads);
+        List<UploadRef> all = List.copyOf(abandoned);
+        for (UploadRef upload : all) {
+            if (abandoned.contains(upload)) {
+                writes.inTransaction(session -> delete(session, upload));
+                abandoned.remove(upload);
+            }
         }
     }
 
-    int sweep(Set<UploadRef> referenced, long olderThanMillis) {
-        List<UploadRef> unreferenced = candidates(olderThanMillis).stream()
+    int sweep(Set<UploadRef> referenced) {
+        List<UploadRef> unreferenced = ofFormerOwners().stream()
                 .filter(upload -> !referenced.contains(upload))
                 .toList();
         delete(unreferenced);
         return unreferenced.size();
     }
 
-    private List<UploadRef> candidates(long olderThanMillis) {
+    private List<UploadRef> ofFormerOwners() {
         return sessions.call(session -> session
                 .createNativeQuery(
-                        "SELECT epoch, upload FROM body_chunk WHERE vpn = :vpn GROUP BY epoch, upload"
-                                + " HAVING epoch < :epoch OR MAX(created) < NOW(3) - INTERVAL :micros MICROSECOND",
+                        "SELECT DISTINCT epoch, upload FROM body_chunk WHERE vpn = :vpn AND epoch < :epoch",
                         Object[].class)
                 .setParameter("vpn", vpn)
                 .setParameter("epoch", epoch)
-                .setParameter("micros", olderThanMillis * 1000)
                 .getResultList()
                 .stream()
                 .map(row -> new UploadRef(((Number) row[0]).longValue(), ((Number) row[1]).longValue()))

@@ -78,7 +78,10 @@ public interface VpnStore extends AutoCloseable {
     /** Returns an upload's length in bytes, or 0 if it does not exist. Any thread. */
     long uploadLength(UploadRef upload);
 
-    /** Deletes uploads that no entry refers to any more. A background thread. Guarded by the owner row [LOG.md L8]. */
+    /**
+     * Deletes uploads that no entry refers to any more, and the remains of failed uploads and deletions. A background thread.
+     * Guarded by the owner row [LOG.md L8].
+     */
     void deleteUploads(List<UploadRef> uploads);
 
     /** Deletes entries whose messages are all dead. A background thread; guarded; in statements of at most 100 rows [LOG.md L18]. */
@@ -112,8 +115,8 @@ public interface VpnStore extends AutoCloseable {
         return StoreStatus.UNMONITORED;
     }
 
-    /** Chunk rows of dead epochs, or of this one older than {@code olderThanMillis}, that are not in {@code referenced}: deleted; how many uploads. A background thread. */
-    int sweepUploads(java.util.Set<UploadRef> referenced, long olderThanMillis);
+    /** Deletes the uploads of former owners that are not in {@code referenced}, and returns their number. A background thread. */
+    int sweepUploads(java.util.Set<UploadRef> referenced);
 
     @Override
     void close();

@@ -29,6 +29,7 @@ final class AlarmWatch implements Duty {
     private final Limits limits;
     private final OwnerDirectory owners;
     private final SpoolAlarms spools;
+    private final StorageAlarm storage = new StorageAlarm();
     private long oldestPreparedCommitNo;
     private Instant oldestPreparedSince = Instant.EPOCH;
 
@@ -71,6 +72,9 @@ final class AlarmWatch implements Duty {
         Tenure tenure = life.tenureOrNull();
         database(tenure);
         committer(tenure);
+        String excess =
+                storage.check(tenure == null ? null : tenure.core().entries().storage(), clock.instant());
+        set(AlarmCode.STORAGE_NOT_RECLAIMED, !excess.isEmpty(), excess);
         prepared(tenure == null ? null : tenure.core().figures());
         if (tenure != null) {
             spools.look(tenure.core());

@@ -127,6 +127,10 @@ public final class EngineBroker implements Broker {
         metrics.endpointsFrom(each -> vpns.lives()
                 .forEach(life -> Optional.ofNullable(life.tenureOrNull())
                         .ifPresent(epoch -> each.accept(life.vpn(), EndpointSeries.of(epoch)))));
+        metrics.storageFrom(each -> vpns.lives()
+                .forEach(life -> Optional.ofNullable(life.tenureOrNull())
+                        .ifPresent(epoch ->
+                                each.accept(life.vpn(), epoch.core().entries().storage()))));
         metrics.databaseHistory(history::length);
         metrics.clusterFrom(() -> forClients().cluster().nodes());
         metrics.replayLogsFrom(each -> vpns.lives()

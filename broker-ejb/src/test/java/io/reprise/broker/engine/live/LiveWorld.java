@@ -42,6 +42,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -67,6 +68,7 @@ final class LiveWorld implements LiveStore {
     final Map<Long, Long> commitOfMsgId = new HashMap<>();
     final Map<Long, MessageSlot> slots = new HashMap<>();
     private final Set<Long> deletedEntries = new HashSet<>();
+    private final TreeSet<Long> history = new TreeSet<>();
 
     /** Whether what is to be stored is refused. */
     boolean refusesToStore;
@@ -218,7 +220,7 @@ final class LiveWorld implements LiveStore {
 
     /** Deletes all entries that nobody needs: neither history nor snapshots. */
     void reclaim() {
-        long kept = side.keptFromMsgId();
+        long kept = Math.min(side.keptFromMsgId(), oldestInHistory());
         Set<Long> needed = new HashSet<>();
         snapshots.values().forEach(slot -> needed.add(commitOfMsgId.get(slot.msgId())));
         Set<Long> dead = new HashSet<>();
@@ -235,6 +237,7 @@ final class LiveWorld implements LiveStore {
 
     /** Another life of the broker on the same log. */
     void restart() {
+        history.clear();
         long kept = clock.millis() - settings.cacheExpireTime().toMillis();
         long missingThrough = 0;
         for (long id = 1; id <= state.lastMsgId(); id++) {
@@ -327,9 +330,9 @@ final class LiveWorld implements LiveStore {
         return side.statistics();
     }
 
-    long keptFromMsgId() {
-        executor.runAll();
-        return side.keptFromMsgId();
+    long oldestInHistory() {
+        side.takeHistoryChanges().forEach(history::add, history::remove);
+        return history.isEmpty() ? Long.MAX_VALUE : history.first();
     }
 
     // ---- the log, as the live side asks it ----

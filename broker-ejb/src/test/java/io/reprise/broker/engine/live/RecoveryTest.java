@@ -130,7 +130,7 @@ class RecoveryTest {
                                 : List.of("SNAPSHOT 2", "RESYNC", "BEGUN"));
         assertThat(world.heard(world.subscribe(new LiveStart.History(5), "a")))
                 .isEqualTo(isKept ? List.of("HISTORICAL a1", "HISTORICAL 2", "BEGUN") : List.of("SNAPSHOT 2", "BEGUN"));
-        assertThat(world.side.keptFromMsgId()).isEqualTo(isKept ? 1 : Long.MAX_VALUE);
+        assertThat(world.oldestInHistory()).isEqualTo(isKept ? 1 : Long.MAX_VALUE);
     }
 
     @Test
@@ -153,7 +153,7 @@ class RecoveryTest {
         }
 
         assertThat(world.statistics().cachedBytes()).isEqualTo(3 * each);
-        assertThat(world.keptFromMsgId()).isEqualTo(3);
+        assertThat(world.oldestInHistory()).isEqualTo(3);
         assertThat(after(onA(1))).containsExactly("RECOVERED 1", "SYNC", "BEGUN");
         assertThat(after(onA(0))).containsExactly("RESYNC", "BEGUN");
         assertThat(after(2, ">")).containsExactly("RECOVERED 1", "RECOVERED 1", "RECOVERED 1", "SYNC", "BEGUN");

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.CommitListener;
+import io.reprise.broker.engine.state.StorageFigures;
 import io.reprise.broker.model.documentation.CheckedInDocument;
 import io.reprise.broker.model.documentation.MarkdownTable;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -41,6 +42,7 @@ class MetricsDocumentTest {
         metrics.endpointsFrom(each -> each.accept(
                 "default",
                 new EndpointSeries(List.of(new EndpointSeries.Sample(EndpointKind.QUEUE, "q", 0, 0, 0, 0, 0)), 0)));
+        metrics.storageFrom(each -> each.accept("default", new StorageFigures(0, 0, 0)));
         metrics.databaseHistory(() -> 7);
         metrics.clusterFrom(List::of);
         metrics.listenersFrom(new WireRegistry());

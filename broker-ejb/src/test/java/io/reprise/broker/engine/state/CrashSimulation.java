@@ -158,6 +158,9 @@ final class CrashSimulation {
     }
 
     private void copyBatch() {
+        if (chance(0.3)) {
+            checkpointing.saveOpenBlock();
+        }
         CheckpointBatch copied = checkpointing.copy(chance(0.3) ? 256 : 1 + random.nextInt(12));
         batch = copied;
         batchWritten = false;
@@ -196,7 +199,7 @@ final class CrashSimulation {
 
     private void reclaim() {
         if (deleting.isEmpty()) {
-            deleting = state.entries().dead(durableTailFrom, 1 + random.nextInt(300));
+            deleting = state.entries().dead(Math.min(durableTailFrom, state.lastCommitNo()), 1 + random.nextInt(300));
             deletedThere = false;
         } else if (!deletedThere) {
             deleteThem();
@@ -233,7 +236,8 @@ final class CrashSimulation {
     }
 
     private void compact() {
-        List<Long> worth = new ArrayList<>(state.entries().mostlyDead(durableTailFrom, 1, 10));
+        List<Long> worth = new ArrayList<>(state.entries().due(0, durableTailFrom, 10));
+        worth.addAll(state.entries().changed(durableTailFrom, 10));
         Collections.shuffle(worth, random);
         for (long commitNo : worth) {
             LogEntry before = store.readEntries(commitNo, 1, Long.MAX_VALUE).get(0);
@@ -252,7 +256,9 @@ final class CrashSimulation {
                     survivors(before),
                     new byte[bodyBytes]));
             model.shrink(commitNo, bodyBytes);
-            checkpointing.entryRewritten(commitNo, bodyBytes);
+            EntryUsage usage = EntryUsage.of(EntryCodec.decode(survivors(before)), bodyBytes, bodyBytes, bodyBytes);
+            checkpointing.entryMeasured(commitNo, usage, state.entries().releases(commitNo));
+            checkpointing.entryRewritten(commitNo, usage, false);
             happened("entry %d compacted", commitNo);
         }
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class EntryIndexTest {
@@ -50,47 +51,78 @@ class EntryIndexTest {
         assertThat(index.find(1).exists()).isFalse();
     }
 
-    /** Else the oldest ones would be rewritten for ever, and none behind them. */
     @Test
-    void anEntryIsNotWorthCompactingAgainBeforeMostOfItsSurvivorsAreGone() {
-        index.append(1, 1, 100, BODY_BYTES, 100, 0, LoggedPart.NONE);
-        release(1, 75);
-        assertThat(index.mostlyDead(2, 16_384, 50)).containsExactly(1L);
+    void anEntryIsDueWhenTheReleasedMessagesMayBeAThirdOfIt() {
+        append(1, 1, 100, 1_000);
 
-        index.shrunk(1, BODY_BYTES / 4);
+        release(1, 33);
+        assertThat(index.due(0, 2, 50)).isEmpty();
+        assertThat(index.changed(2, 50)).containsExactly(1L);
+        release(34, 34);
+        assertThat(index.due(0, 2, 50)).containsExactly(1L);
 
-        assertThat(index.find(90).bodyBytes()).isEqualTo(BODY_BYTES / 4);
-        assertThat(index.mostlyDead(2, 16_384, 50)).isEmpty();
-        release(76, 95);
-        assertThat(index.mostlyDead(2, 16_384, 50)).containsExactly(1L);
+        index.measured(1, new EntryUsage(BODY_BYTES, BODY_BYTES, 66_000, 66, 1_000, false), index.releases(1));
+        assertThat(index.storage()).isEqualTo(new StorageFigures(BODY_BYTES, 66_000, BODY_BYTES));
+        assertThat(index.due(0, 2, 50)).containsExactly(1L);
+
+        index.rewritten(1, new EntryUsage(66_000, 66_000, 66_000, 66, 1_000, false), false);
+        assertThat(index.find(90).bodyBytes()).isEqualTo(66_000);
+        assertThat(index.due(0, 2, 50)).isEmpty();
     }
 
-    /** The compactor leaves it alone: it must not stand in the way of others. */
     @Test
-    void anEntryWithAPreparedBranchIsNotOfferedForCompacting() {
-        index.append(1, 1, 100, BODY_BYTES, 101, IndexBlock.PREPARED, LoggedPart.NONE);
-        index.append(2, 101, 100, BODY_BYTES, 100, 0, LoggedPart.NONE);
-        release(1, 80);
-        release(101, 180);
+    void oneReleaseMakesAnEntryDueIfOneMessageIsMostOfIt() {
+        append(1, 1, 100, 90_000);
 
-        assertThat(index.mostlyDead(3, 16_384, 1)).containsExactly(2L);
+        index.release(7);
+
+        assertThat(index.due(0, 2, 50)).containsExactly(1L);
+    }
+
+    @Test
+    void aRecountFindsOnlyTheEntriesThatLostMessages() {
+        append(1, 1, 2, 90_000);
+        append(2, 3, 2, 90_000);
+
+        index.forgetReferences(new LogTotals());
+        List.of(1L, 2L, 3L, 3L).forEach(index::refer);
+        index.buryUnreferenced();
+
+        assertThat(index.due(0, 3, 50)).containsExactly(2L);
     }
 
     @Test
     void backgroundTasksExamineOnlyBlocksWithWork() {
         for (int entry = 1; entry <= 10_000; entry++) {
-            index.append(entry, entry * 10L, 10, BODY_BYTES, 10, 0, LoggedPart.NONE);
+            append(entry, entry * 10L, 10, BODY_BYTES);
         }
         assertThat(index.candidateBlocks()).isZero();
 
-        release(50_000, 50_008);
+        index.release(50_000);
         assertThat(index.candidateBlocks()).isOne();
-        assertThat(index.mostlyDead(5_000, 16_384, 50)).isEmpty();
-        assertThat(index.mostlyDead(5_001, 16_384, 50)).containsExactly(5_000L);
+        assertThat(index.due(0, 5_000, 50)).isEmpty();
+        assertThat(index.due(5_001, 6_000, 50)).isEmpty();
+        assertThat(index.due(0, 5_001, 50)).containsExactly(5_000L);
 
-        index.shrunk(5_000, BODY_BYTES / 10);
-        assertThat(index.mostlyDead(5_001, 16_384, 50)).isEmpty();
+        index.measured(5_000, new EntryUsage(BODY_BYTES, BODY_BYTES, BODY_BYTES - 10, 9, BODY_BYTES, false), 1);
+        assertThat(index.due(0, 5_001, 50)).isEmpty();
         assertThat(index.candidateBlocks()).isZero();
+    }
+
+    @Test
+    void theRowOfABlockShrinksWithItsEntries() {
+        for (int entry = 1; entry < 512; entry++) {
+            append(entry, entry, 1, BODY_BYTES);
+        }
+
+        index.forget(LongStream.range(1, 511).boxed().toList());
+
+        assertThat(index.serialize(0)).hasSizeLessThan(32);
+    }
+
+    private void append(long commitNo, long firstMsgId, int messages, int largestBytes) {
+        index.append(commitNo, firstMsgId, messages, BODY_BYTES, messages, 0, LoggedPart.NONE);
+        index.estimated(commitNo, new EntryUsage(BODY_BYTES, BODY_BYTES, BODY_BYTES, messages, largestBytes, false), 0);
     }
 
     @Test
@@ -99,11 +131,11 @@ class EntryIndexTest {
             index.append(entry, entry, 1, 1_100, 1, 0, LoggedPart.NONE);
         }
         byte[] stored = index.serialize(512);
-        index.load(IndexBlock.load(512, stored)); // loads the classes
+        index.load(IndexBlockCodec.decode(512, stored)); // loads the classes
         var thread = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = thread.getCurrentThreadAllocatedBytes();
 
-        IndexBlock block = IndexBlock.load(512, stored);
+        IndexBlock block = IndexBlockCodec.decode(512, stored);
 
         long allocated = thread.getCurrentThreadAllocatedBytes() - before;
         assertThat(allocated).isLessThan(10L * block.existing);

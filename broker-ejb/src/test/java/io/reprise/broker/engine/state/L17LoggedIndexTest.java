@@ -108,9 +108,9 @@ class L17LoggedIndexTest {
     void l16_anEntryFullOfLoggedMessagesIsNotMostlyDead() {
         index.append(1, 1, 100, 100_000, 100, IndexBlock.LOGGED, new LoggedPart(100, 100_000, 1, 1));
 
-        assertThat(index.mostlyDead(2, 16_384, 10)).isEmpty();
+        assertThat(index.due(0, 2, 10)).isEmpty();
         index.trim(80, 80, 80_000);
-        assertThat(index.mostlyDead(2, 16_384, 10)).containsExactly(1L);
+        assertThat(index.due(0, 2, 10)).containsExactly(1L);
         assertThat(index.references(1)).isEqualTo(20);
         index.trim(100, 20, 20_000);
         assertThat(index.dead(2, 10)).containsExactly(1L);

@@ -30,6 +30,12 @@ class StoredRowsFormat1Test {
     private static final String LOGGED_BLOCK = "02" + "01000000" + "090a03ac02" + "0201ac02e807" + "01030000"
             + "09000101" + "0100" + "80808080107f" + "01010000" + "01000000".repeat(507);
 
+    /**
+     * In format 3, from id 5 on: two deleted entries; the first entry of {@link #LOGGED_BLOCK}, with 1,000 bytes of head and uploads,
+     * 200 of waste, one dead message and a tolerance of 2; and one more deleted entry, after which the next id is 14.
+     */
+    private static final String OPEN_BLOCK = "030501" + "02" + "090503ac02" + "0201ac02e807" + "e807c8010102" + "0104";
+
     /** Of priorities 0 to 9 the horizon and what is suspect; only 4 has 70,000 and 68,999, and 9 has 1,000 and nothing. */
     private static final String HORIZONS = "00".repeat(8) + "f0a204" + "879b04" + "00".repeat(8) + "e807" + "00";
 
@@ -79,19 +85,37 @@ class StoredRowsFormat1Test {
     @Test
     void readsABlockOfTheEntryIndex() {
         EntryIndex index = new EntryIndex();
-        index.load(IndexBlock.load(512, HEX.parseHex(BLOCK)));
+        index.load(IndexBlockCodec.decode(512, HEX.parseHex(BLOCK)));
 
         assertThat(index.find(10)).isEqualTo(new EntryIndex.Location(513, 300));
         assertThat(index.find(12)).isEqualTo(new EntryIndex.Location(513, 300));
         assertThat(index.find(13).exists()).isFalse();
         assertThat(index.entries()).isEqualTo(511);
-        assertThat(HEX.formatHex(index.serialize(512))).isEqualTo("02" + BLOCK.substring(2));
+        index.forgetReferences(new LogTotals());
+        index.refer(10);
+        index.buryUnreferenced();
+        assertThat(index.due(0, 1_024, 10)).as("entries to measure").containsExactly(512L, 513L);
+    }
+
+    @Test
+    void readsAPartlyFilledBlockWithUsage() {
+        EntryIndex index = new EntryIndex();
+        index.load(IndexBlockCodec.decode(512, HEX.parseHex(OPEN_BLOCK)));
+        index.forgetReferences(new LogTotals());
+        index.buryUnreferenced();
+
+        assertThat(index.find(11)).isEqualTo(new EntryIndex.Location(514, 300));
+        assertThat(index.find(13).exists()).isFalse();
+        assertThat(index.logged().sizeBytes()).isEqualTo(300);
+        assertThat(index.storage()).isEqualTo(new StorageFigures(1_300, 1_100, 0));
+        assertThat(index.firstUnsavedCommitNo(515)).isEqualTo(516);
+        assertThat(HEX.formatHex(index.serialize(512))).isEqualTo(OPEN_BLOCK);
     }
 
     @Test
     void readsABlockWithLoggedEntries() {
         EntryIndex index = new EntryIndex();
-        index.load(IndexBlock.load(512, HEX.parseHex(LOGGED_BLOCK)));
+        index.load(IndexBlockCodec.decode(512, HEX.parseHex(LOGGED_BLOCK)));
         index.forgetReferences(new LogTotals());
 
         assertThat(index.logged().entries(0, Long.MAX_VALUE, 10))
@@ -101,7 +125,12 @@ class StoredRowsFormat1Test {
         assertThat(index.logged().oldestMsgId()).isEqualTo(11);
         assertThat(index.logged().oldestTimeMillis()).isEqualTo(1_000);
         assertThat(index.logged().newestTimeMillis()).isEqualTo(1_127);
-        assertThat(HEX.formatHex(index.serialize(512))).isEqualTo(LOGGED_BLOCK);
+
+        EntryIndex upgraded = new EntryIndex();
+        upgraded.load(IndexBlockCodec.decode(512, index.serialize(512)));
+        upgraded.forgetReferences(new LogTotals());
+        assertThat(upgraded.logged().entries(0, Long.MAX_VALUE, 10))
+                .isEqualTo(index.logged().entries(0, Long.MAX_VALUE, 10));
     }
 
     /** It would not say how many, so trimming could not be exact. */
@@ -109,20 +138,20 @@ class StoredRowsFormat1Test {
     void refusesABlockOfFormat1WithLoggedEntries() {
         byte[] block = HEX.parseHex("01" + "09010101" + "00000000".repeat(511));
 
-        assertThatThrownBy(() -> IndexBlock.load(512, block))
+        assertThatThrownBy(() -> IndexBlockCodec.decode(512, block))
                 .isInstanceOf(MalformedWireException.class)
                 .hasMessageContaining("has no replay log information");
     }
 
     @Test
     void refusesEveryBeginningOfARow() {
-        for (String row : List.of(CHUNK, BLOCK, LOGGED_BLOCK)) {
+        for (String row : List.of(CHUNK, BLOCK, LOGGED_BLOCK, OPEN_BLOCK)) {
             byte[] bytes = HEX.parseHex(row);
             for (int length = 0; length < bytes.length; length++) {
                 byte[] part = Arrays.copyOf(bytes, length);
                 assertThatThrownBy(() -> {
                             Chunk.load(1, 1, 0, 4, 4, part);
-                            IndexBlock.load(0, part);
+                            IndexBlockCodec.decode(0, part);
                         })
                         .isInstanceOf(MalformedWireException.class);
             }

@@ -78,7 +78,7 @@ public final class InMemoryVpnStore implements VpnStore {
         return create(vpn, InstantSource.system());
     }
 
-    /** @param clock the database's, by which uploads grow old */
+    /** @param clock the database's */
     public static InMemoryVpnStore create(String vpn, InstantSource clock) {
         return new InMemoryVpnStore(vpn, clock, new StoreRows());
     }
@@ -338,7 +338,7 @@ public final class InMemoryVpnStore implements VpnStore {
     public long upload(byte[] content) {
         return act(Call.UPLOAD, () -> {
             long upload = ++rows.uploadsMade;
-            rows.uploads.put(new UploadRef(epoch, upload), new StoreRows.Upload(content.clone(), clock.millis()));
+            rows.uploads.put(new UploadRef(epoch, upload), new StoreRows.Upload(content.clone()));
             return upload;
         });
     }
@@ -362,7 +362,9 @@ public final class InMemoryVpnStore implements VpnStore {
 
     @Override
     public void deleteUploads(List<UploadRef> uploads) {
-        guarded(Call.DELETE_UPLOADS, () -> uploads.forEach(rows.uploads::remove));
+        if (!uploads.isEmpty()) {
+            guarded(Call.DELETE_UPLOADS, () -> uploads.forEach(rows.uploads::remove));
+        }
     }
 
     @Override
@@ -434,17 +436,15 @@ public final class InMemoryVpnStore implements VpnStore {
     }
 
     @Override
-    public int sweepUploads(Set<UploadRef> referenced, long olderThanMillis) {
+    public int sweepUploads(Set<UploadRef> referenced) {
         synchronized (rows) {
             int before = rows.uploads.size();
-            long oldest = clock.millis() - olderThanMillis;
             guarded(
                     Call.DELETE_UPLOADS,
                     () -> rows.uploads
                             .entrySet()
                             .removeIf(upload -> !referenced.contains(upload.getKey())
-                                    && (upload.getKey().epoch() < epoch
-                                            || upload.getValue().storedMillis() < oldest)));
+                                    && upload.getKey().epoch() < epoch));
             return before - rows.uploads.size();
         }
     }

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.log.UploadRef;
 import java.util.Arrays;
@@ -16,7 +17,6 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class L4UploadTest {
     private static final int MIB = 1 << 20;
-    private static final long AN_HOUR_MILLIS = 3_600_000;
 
     private final String vpn = TestDatabase.newVpn();
     private VpnStore store;
@@ -81,7 +81,7 @@ class L4UploadTest {
         store = TestDatabase.shared().openVpn(vpn, "node");
         UploadRef underWay = upload(new byte[10]);
 
-        int swept = store.sweepUploads(Set.of(referenced), AN_HOUR_MILLIS);
+        int swept = store.sweepUploads(Set.of(referenced));
 
         assertThat(swept).isEqualTo(1);
         assertThat(store.readUpload(referenced, 0, 10)).hasSize(10);
@@ -90,17 +90,18 @@ class L4UploadTest {
     }
 
     @Test
-    void sweepsWhatOfItsOwnWasForgottenForLong() {
-        UploadRef forgotten = upload(new byte[10]);
-        UploadRef underWay = upload(new byte[10]);
-        TestDatabase.execute("UPDATE body_chunk SET created = NOW(3) - INTERVAL 2 HOUR WHERE vpn = '" + vpn
-                + "' AND upload = " + forgotten.upload());
+    void theRemainsOfAFailedUploadGoWithTheNextDeletion() {
+        UploadRef stored = upload(new byte[10]);
+        UploadRef failing = new UploadRef(stored.epoch(), stored.upload() + 1);
+        TestDatabase.execute("INSERT INTO body_chunk (vpn, epoch, upload, chunk_no, data) VALUES ('" + vpn + "', "
+                + failing.epoch() + ", " + failing.upload() + ", 1, 'in the way')");
+        assertThatThrownBy(() -> upload(new byte[2 * MIB])).isInstanceOf(RuntimeException.class);
+        assertThat(store.readUpload(failing, 0, 10)).hasSize(10);
 
-        int swept = store.sweepUploads(Set.of(), AN_HOUR_MILLIS);
+        store.deleteUploads(List.of());
 
-        assertThat(swept).isEqualTo(1);
-        assertThat(store.readUpload(forgotten, 0, 10)).isNull();
-        assertThat(store.readUpload(underWay, 0, 10)).hasSize(10);
+        assertThat(store.uploadLength(failing)).isZero();
+        assertThat(store.uploadLength(stored)).isEqualTo(10);
     }
 
     @Test

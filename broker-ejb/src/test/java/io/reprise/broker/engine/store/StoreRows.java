@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The tables behind {@link InMemoryVpnStore}, as every owner sees them. Guarded by its monitor, which the store holds. */
 final class StoreRows {
-    /** Content stored beforehand, and when. */
-    record Upload(byte[] content, long storedMillis) {}
+    /** Content stored beforehand. */
+    record Upload(byte[] content) {}
 
     final TreeMap<Long, LogEntry> log = new TreeMap<>();
     final Map<UploadRef, Upload> uploads = new HashMap<>();

@@ -261,8 +261,8 @@ final class ScriptedStore implements VpnStore {
     }
 
     @Override
-    public int sweepUploads(Set<UploadRef> referenced, long olderThanMillis) {
-        return rows.sweepUploads(referenced, olderThanMillis);
+    public int sweepUploads(Set<UploadRef> referenced) {
+        return rows.sweepUploads(referenced);
     }
 
     @Override

@@ -100,6 +100,10 @@ public enum AlarmCode {
             "The checkpoint is more than 200,000 log entries behind.",
             "Search the server log for `checkpoint of VPN`, and check the database's load. Until it "
                     + "catches up, restarts take longer and the log table grows."),
+    STORAGE_NOT_RECLAIMED(
+            "VPN",
+            "For a minute, the VPN has stored more than twice the bytes that it needs, plus 1 MiB.",
+            "Search the server log for `checkpoint of VPN`, `reclaiming of VPN` and `compaction of VPN`, and check the database's load."),
     /** Of the VPN. */
     BRANCH_UNDECIDED(
             "VPN",

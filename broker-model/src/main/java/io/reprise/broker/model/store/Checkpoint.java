@@ -7,6 +7,8 @@ import jakarta.persistence.Table;
 @Entity
 @Table(name = "checkpoint")
 public class Checkpoint extends CheckpointRow {
+    /** The history floor of a checkpoint that was written without one. */
+    public static final long NO_HISTORY_FLOOR = -1;
 
     private long tailFrom;
 
@@ -27,6 +29,8 @@ public class Checkpoint extends CheckpointRow {
     private long trimmedBytes;
 
     private long newestLoggedMsgId;
+
+    private long historyFloor = NO_HISTORY_FLOOR;
 
     /** For the persistence provider. */
     public Checkpoint() {}
@@ -105,5 +109,14 @@ public class Checkpoint extends CheckpointRow {
     /** The message logged last, 0 if none was. */
     public long newestLoggedMsgId() {
         return newestLoggedMsgId;
+    }
+
+    /** The log has the last message of every subject whose last message has a higher id than this [LOG.md L28]. */
+    public long historyFloor() {
+        return historyFloor;
+    }
+
+    public void historyFloor(long msgId) {
+        historyFloor = msgId;
     }
 }

@@ -1,0 +1,118 @@
+package io.reprise.broker.engine.commit;
+
+import io.reprise.broker.engine.log.Effect;
+import io.reprise.broker.engine.log.EntryCodec;
+import io.reprise.broker.engine.log.EntryHead;
+import io.reprise.broker.engine.state.EntryIndex;
+import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.engine.store.VpnStore;
+import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.store.Checkpoint;
+import io.reprise.broker.model.store.LogEntry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The end of the log from which recovery rebuilds the history and the sequences of subjects [LOG.md L28]. A subject that has a
+ * message in the range has its last message there, because either no later message is missing or the message lies above the
+ * checkpoint's history floor.
+ */
+final class HistoryRange {
+    private static final int ENTRIES_PER_PAGE = 128;
+
+    private final VpnStore store;
+    private final long floorMsgId;
+    private final long oldestMillis;
+    private final long originCommitNo;
+
+    /** The first and last entry of each page, newest first. */
+    private final List<long[]> pages = new ArrayList<>();
+
+    private long roomBytes;
+    private long fromCommitNo;
+
+    /** All messages above this id are in the log. */
+    private long missingThroughMsgId;
+
+    /**
+     * Reads heads backwards to the age or size limit of the history, to a damaged entry, or to the origin. In a database that was
+     * restored from a backup, the sequences before the origin went on with other messages.
+     */
+    HistoryRange(VpnStore store, VpnState state, long originCommitNo, VpnSettings settings, long nowMillis) {
+        long floor = state.recoveredHistoryFloor();
+        this.store = store;
+        this.floorMsgId = floor == Checkpoint.NO_HISTORY_FLOOR ? Long.MAX_VALUE : floor;
+        this.oldestMillis = nowMillis - settings.cacheExpireTime().toMillis();
+        this.originCommitNo = originCommitNo;
+        this.roomBytes = settings.maxCacheBytes();
+        this.fromCommitNo = state.lastCommitNo() + 1;
+        this.missingThroughMsgId = state.lastMsgId();
+
+        List<EntryIndex.Location> page = state.entries().before(fromCommitNo, ENTRIES_PER_PAGE);
+        while (!page.isEmpty() && include(page.get(page.size() - 1).commitNo())) {
+            page = state.entries().before(fromCommitNo, ENTRIES_PER_PAGE);
+        }
+    }
+
+    /** Extends the range back to an entry. Returns false if it ends before that. */
+    private boolean include(long firstCommitNo) {
+        long last = fromCommitNo - 1;
+        List<LogEntry> entries = store.readHeads(firstCommitNo, last);
+        int next = entries.size() - 1;
+        while (next >= 0 && include(entries.get(next))) {
+            next--;
+        }
+        fromCommitNo = next < 0 ? firstCommitNo : entries.get(next).commitNo() + 1;
+        if (fromCommitNo <= last) {
+            pages.add(new long[] {fromCommitNo, last});
+        }
+        return next < 0;
+    }
+
+    private boolean include(LogEntry entry) {
+        roomBytes -= entry.bodyBytes();
+        if (entry.commitNo() <= originCommitNo || roomBytes < 0 || !EntryCodec.isIntact(entry.head())) {
+            return false;
+        }
+        if (entry.firstMsgId() == 0) {
+            return true;
+        }
+
+        EntryHead head = EntryCodec.decode(entry.head());
+        boolean repaired = head.effects().stream().anyMatch(Effect.Opened.class::isInstance);
+        if (repaired || entry.lastTime() < oldestMillis || entry.lastMsgId() <= afterMsgId() && isBehindAGap(entry)) {
+            return false;
+        }
+        for (int i = head.messages().size() - 1;
+                i >= 0 && head.messages().get(i).msgId() == missingThroughMsgId;
+                i--) {
+            missingThroughMsgId--;
+        }
+        return true;
+    }
+
+    private boolean isBehindAGap(LogEntry entry) {
+        return entry.lastMsgId() < missingThroughMsgId;
+    }
+
+    long fromCommitNo() {
+        return fromCommitNo;
+    }
+
+    /** The range has only the messages above this id, even if its entries have others. */
+    long afterMsgId() {
+        return Math.min(floorMsgId, missingThroughMsgId);
+    }
+
+    long missingThroughMsgId() {
+        return missingThroughMsgId;
+    }
+
+    /** Reads the heads of the range again, oldest first. */
+    void forEach(Consumer<LogEntry> each) {
+        for (int i = pages.size() - 1; i >= 0; i--) {
+            store.readHeads(pages.get(i)[0], pages.get(i)[1]).forEach(each);
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.reprise.broker.engine.live;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Keeps the log whole for a short time behind a message that subscribers have to read from it, whether or not the history holds
+ * the message. It remembers one id per second. Used by the loop, except for {@link #fromMsgId}.
+ */
+final class UnreadContent {
+    private static final long KEPT_MILLIS = 15_000;
+    private static final long STEP_MILLIS = 1_000;
+
+    private record Mark(long msgId, long millis) {}
+
+    private final Deque<Mark> marks = new ArrayDeque<>();
+    private volatile long fromMsgId = Long.MAX_VALUE;
+
+    void add(long msgId, long nowMillis) {
+        if (marks.isEmpty() || Math.abs(nowMillis - marks.getLast().millis()) >= STEP_MILLIS) {
+            marks.addLast(new Mark(msgId, nowMillis));
+            age(nowMillis);
+        }
+    }
+
+    void age(long nowMillis) {
+        marks.removeIf(mark -> Math.abs(nowMillis - mark.millis()) >= KEPT_MILLIS);
+        fromMsgId = marks.isEmpty() ? Long.MAX_VALUE : marks.getFirst().msgId();
+    }
+
+    /** Returns the oldest such message, or {@link Long#MAX_VALUE}. */
+    long fromMsgId() {
+        return fromMsgId;
+    }
+}

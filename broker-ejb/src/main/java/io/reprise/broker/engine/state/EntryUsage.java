@@ -1,0 +1,81 @@
+package io.reprise.broker.engine.state;
+
+import io.reprise.broker.engine.log.Effect;
+import io.reprise.broker.engine.log.EntryHead;
+import io.reprise.broker.engine.log.MessageSlot;
+
+/**
+ * How many of an entry's bytes are still needed, and how fast that can change [LOG.md L16].
+ *
+ * @param bodyBytes the length of the body column
+ * @param storedBytes head, body and uploads
+ * @param neededBytes what a rewrite would leave of them
+ * @param messages how many of its messages are needed
+ * @param bytesPerRelease the most that the release of one reference makes unnecessary, unless the entry dies of it
+ * @param perReference whether a release can free a significant part although all messages stay needed
+ */
+public record EntryUsage(
+        int bodyBytes, long storedBytes, long neededBytes, int messages, long bytesPerRelease, boolean perReference) {
+    /** Waste up to this size is never worth a rewrite. */
+    static final int NEGLIGIBLE_BYTES = 128;
+
+    private static final int HEAD_BYTES = 24;
+    private static final int SLOT_BYTES = 20;
+    private static final int LEAST_PLACEMENT_BYTES = 3;
+    private static final int PLACEMENT_BYTES = 8;
+    private static final int MANY_PLACEMENTS = 16;
+
+    /** @param needed the entry's head without what is no longer needed */
+    public static EntryUsage of(EntryHead needed, int bodyBytes, long storedBytes, long neededBytes) {
+        int messages = needed.messages().size();
+        if (needed.effects().stream().anyMatch(Effect.BranchPrepared.class::isInstance)) {
+            return new EntryUsage(bodyBytes, storedBytes, neededBytes, messages, Long.MAX_VALUE, true);
+        }
+
+        long largest = 0;
+        long placements = 0;
+        for (MessageSlot slot : needed.messages()) {
+            largest = Math.max(largest, slotBytes(slot) + slot.body().length());
+            placements += slot.placements().size();
+        }
+        boolean wide = placements > (long) MANY_PLACEMENTS * messages && placements * PLACEMENT_BYTES > neededBytes / 8;
+        return new EntryUsage(
+                bodyBytes, storedBytes, neededBytes, messages, messages > 1 ? largest : PLACEMENT_BYTES, wide);
+    }
+
+    /** Estimates the usage of a new entry, whose messages are all needed and whose effects are not. */
+    static EntryUsage estimate(EntryHead head, int headBytes, int bodyBytes) {
+        long directory = HEAD_BYTES;
+        long uploaded = 0;
+        for (MessageSlot slot : head.messages()) {
+            directory += slotBytes(slot);
+            uploaded += slot.body().upload() == null ? 0 : slot.body().length();
+        }
+        long content = bodyBytes + uploaded;
+        return of(head, bodyBytes, headBytes + content, Math.min(headBytes, directory) + content);
+    }
+
+    private static long slotBytes(MessageSlot slot) {
+        return SLOT_BYTES
+                + slot.topic().length()
+                + (long) LEAST_PLACEMENT_BYTES * slot.placements().size();
+    }
+
+    /** Whether more than a third is waste. That leaves room below twice the needed bytes for the other rows of a message. */
+    public boolean isWasteful() {
+        return isWasteful(storedBytes, neededBytes);
+    }
+
+    static boolean isWasteful(long storedBytes, long neededBytes) {
+        return neededBytes < leastNeededBytes(storedBytes);
+    }
+
+    /** Returns how many references can be released before the entry may be wasteful. */
+    long tolerance() {
+        return Math.max(0, neededBytes - leastNeededBytes(storedBytes)) / bytesPerRelease;
+    }
+
+    private static long leastNeededBytes(long storedBytes) {
+        return Math.max(0, storedBytes - NEGLIGIBLE_BYTES) * 2 / 3;
+    }
+}

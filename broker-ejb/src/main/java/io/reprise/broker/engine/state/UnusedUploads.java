@@ -1,0 +1,60 @@
+package io.reprise.broker.engine.state;
+
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.log.UploadRef;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Finds the uploads of this ownership epoch that no entry refers to [LOG.md L4]. Even an accepted transaction can leave one, if all
+ * its messages were duplicates. It holds an upload from its transaction's decision until the next sweep. Thread-safe.
+ */
+public final class UnusedUploads {
+    private final Set<UploadRef> referenced = new HashSet<>();
+    private final Set<UploadRef> decided = new HashSet<>();
+    private final Set<UploadRef> unused = new HashSet<>();
+
+    /** Notes the uploads of a new entry. Those of direct snapshots are never {@link #decided} here: their writer deletes them. */
+    synchronized void referenced(List<MessageSlot> slots) {
+        for (MessageSlot slot : slots) {
+            UploadRef upload = slot.body().upload();
+            if (upload != null && !slot.direct()) {
+                referenced.add(upload);
+            }
+        }
+    }
+
+    /** The transaction of an upload was rejected or put into an entry, which may not be stored yet. */
+    public synchronized void decided(UploadRef upload) {
+        decided.add(upload);
+    }
+
+    public synchronized List<UploadRef> decided() {
+        return List.copyOf(decided);
+    }
+
+    /** The entries of these {@link #decided} uploads have been applied, or will never be. */
+    public synchronized void settled(List<UploadRef> uploads) {
+        for (UploadRef upload : uploads) {
+            if (decided.remove(upload) && !referenced.remove(upload)) {
+                unused.add(upload);
+            }
+        }
+    }
+
+    /** Adds uploads that certainly no entry refers to. */
+    public synchronized void discard(Collection<UploadRef> uploads) {
+        unused.addAll(uploads);
+    }
+
+    public synchronized List<UploadRef> unused() {
+        return new ArrayList<>(unused);
+    }
+
+    public synchronized void deleted(List<UploadRef> uploads) {
+        uploads.forEach(unused::remove);
+    }
+}

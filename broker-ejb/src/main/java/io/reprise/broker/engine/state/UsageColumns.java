@@ -1,0 +1,42 @@
+package io.reprise.broker.engine.state;
+
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.message.WireWriter;
+
+/** The last {@link EntryUsage} of each entry of a block. Most values are zero and take no memory. Guarded by {@link EntryIndex}. */
+final class UsageColumns {
+    /** The head and the uploads. */
+    final PackedLongs otherBytes = new PackedLongs(IndexBlock.ENTRIES);
+
+    final PackedLongs wasteBytes = new PackedLongs(IndexBlock.ENTRIES);
+    final PackedLongs deadMessages = new PackedLongs(IndexBlock.ENTRIES);
+    final PackedLongs tolerance = new PackedLongs(IndexBlock.ENTRIES);
+
+    /** References released since the measurement. Not stored: recovery derives it from the backlogs. */
+    final PackedLongs releases = new PackedLongs(IndexBlock.ENTRIES);
+
+    /** @param ids how many message ids the entry gave */
+    void set(int slot, int ids, EntryUsage usage) {
+        long waste = usage.storedBytes() - usage.neededBytes();
+        otherBytes.set(slot, usage.storedBytes() - usage.bodyBytes());
+        wasteBytes.set(slot, waste > EntryUsage.NEGLIGIBLE_BYTES ? waste : 0);
+        deadMessages.set(slot, Math.max(0, ids - usage.messages()));
+        tolerance.set(slot, usage.messages() > 1 || usage.perReference() ? usage.tolerance() : 0);
+    }
+
+    void addReleases(int slot, long count) {
+        releases.set(slot, Math.max(0, releases.get(slot) + count));
+    }
+
+    void serialize(int slot, WireWriter out) {
+        out.writeVarLong(otherBytes.get(slot)).writeVarLong(wasteBytes.get(slot));
+        out.writeVarLong(deadMessages.get(slot)).writeVarLong(tolerance.get(slot));
+    }
+
+    void load(int slot, WireReader in) {
+        otherBytes.set(slot, in.readVarLong());
+        wasteBytes.set(slot, in.readVarLong());
+        deadMessages.set(slot, in.readVarLong());
+        tolerance.set(slot, in.readVarLong());
+    }
+}

@@ -1,0 +1,107 @@
+package io.reprise.broker.engine.state;
+
+import java.util.List;
+import org.roaringbitmap.longlong.Roaring64NavigableMap;
+
+/**
+ * Sums the bytes that entries store and need, and finds the entries that must be measured again [LOG.md L16]. The index knows no
+ * message sizes, so it counts released references and assumes that each freed the entry's largest message. Guarded by the monitor
+ * of the {@link EntryIndex} that it is part of.
+ */
+final class UsageIndex {
+    private final LoggedIndex logged;
+    private final CandidateBlocks due = new CandidateBlocks();
+    private final CandidateBlocks changed = new CandidateBlocks();
+
+    /** The messages found so far by a recount. */
+    private final Roaring64NavigableMap recounted = new Roaring64NavigableMap();
+
+    private long storedBytes;
+    private long neededBytes;
+
+    UsageIndex(LoggedIndex logged) {
+        this.logged = logged;
+    }
+
+    long storedBytes() {
+        return storedBytes;
+    }
+
+    long neededBytes() {
+        return neededBytes;
+    }
+
+    /** Takes an entry out of the sums before it changes. */
+    void subtract(IndexBlock block, int slot) {
+        storedBytes -= block.storedBytes(slot);
+        neededBytes -= block.neededBytes(slot);
+    }
+
+    /** Adds a new or changed entry. */
+    void add(IndexBlock block, int slot) {
+        storedBytes += block.storedBytes(slot);
+        neededBytes += block.neededBytes(slot);
+        if (isDue(block, slot)) {
+            due.add(block);
+        } else if (hasChanged(block, slot)) {
+            changed.add(block);
+        }
+    }
+
+    /** Whether the entry is wasteful, or may be. */
+    private boolean isDue(IndexBlock block, int slot) {
+        return block.isAlive(slot)
+                && (block.has(slot, IndexBlock.UNMEASURED)
+                        || EntryUsage.isWasteful(block.storedBytes(slot), block.neededBytes(slot))
+                        || (block.usage.releases.get(slot) > block.usage.tolerance.get(slot)
+                                && hasChanged(block, slot)));
+    }
+
+    /** A live entry has lost no message if it had only one, or if the replay log holds all. */
+    private boolean hasChanged(IndexBlock block, int slot) {
+        long messages = block.neededMessages(slot);
+        return block.isAlive(slot)
+                && block.usage.releases.get(slot) > 0
+                && (block.has(slot, IndexBlock.PER_REFERENCE) || (messages > 1 && logged.held(block, slot) < messages));
+    }
+
+    List<Long> due(long from, long before, int max) {
+        return due.select(from, before, max, this::isDue);
+    }
+
+    List<Long> changed(long before, int max) {
+        return changed.select(0, before, max, (block, slot) -> hasChanged(block, slot) && !isDue(block, slot));
+    }
+
+    int candidateBlocks() {
+        return due.size() + changed.size();
+    }
+
+    /** Begins a recount by assuming that all of an entry's messages have died since it was measured. */
+    void beginRecount(IndexBlock block, int slot) {
+        long messages = block.neededMessages(slot);
+        block.usage.releases.set(slot, messages > 1 ? messages : 0);
+    }
+
+    /** A recount found a reference to a message. */
+    void found(IndexBlock block, int slot, long msgId) {
+        if (block.usage.releases.get(slot) > 0 && !recounted.contains(msgId)) {
+            recounted.addLong(msgId);
+            block.usage.addReleases(slot, -1);
+        }
+    }
+
+    void endRecount(Iterable<IndexBlock> blocks) {
+        recounted.clear();
+        storedBytes = 0;
+        neededBytes = 0;
+        for (IndexBlock block : blocks) {
+            for (int slot = 0; slot < block.filled; slot++) {
+                if (block.has(slot, IndexBlock.PER_REFERENCE)) {
+                    block.set(slot, IndexBlock.UNMEASURED, true);
+                }
+                add(block, slot);
+            }
+        }
+    }
+}

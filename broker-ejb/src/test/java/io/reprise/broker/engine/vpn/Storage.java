@@ -1,0 +1,32 @@
+package io.reprise.broker.engine.vpn;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.reprise.broker.engine.state.StorageFigures;
+import io.reprise.broker.engine.store.DiskBound;
+
+/** Drives the storage tasks of a {@link TestVpn}. */
+final class Storage {
+    private static final int RUNS = 5;
+
+    private Storage() {}
+
+    /** Runs the background tasks until they have nothing left to do, and checks the bound and the metrics. */
+    static DiskBound assertBound(TestVpn broker) {
+        for (int i = 0; i < RUNS; i++) {
+            broker.duties.runAll();
+        }
+        DiskBound bound =
+                DiskBound.of(broker.rows(), broker.administration.vpn().settings(), broker.clock.millis());
+        bound.check();
+
+        long entryBytes = broker.rows().log().stream()
+                .mapToLong(entry -> entry.head().length + entry.bodyBytes())
+                .sum();
+        StorageFigures metrics = broker.core().entries().storage();
+        assertThat(metrics.storedBytes()).isEqualTo(entryBytes + broker.rows().uploadedBytes());
+        assertThat(metrics.neededBytes()).isCloseTo(bound.neededBytes(), within(10_000 + bound.neededBytes() / 10));
+        return bound;
+    }
+}
