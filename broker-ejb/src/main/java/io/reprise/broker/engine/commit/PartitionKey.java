@@ -1,11 +1,10 @@
 package io.reprise.broker.engine.commit;
 
-import io.reprise.broker.engine.log.EntryCodec;
+import io.reprise.broker.engine.log.KeyHash;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.model.message.Message;
-import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,19 +12,11 @@ import org.jspecify.annotations.Nullable;
  * users may rely on: it never changes.
  */
 public final class PartitionKey {
-    /** The key's property [JMS 3.1 §3.5.9]. */
-    static final String PROPERTY = "JMSXGroupID";
-
     private PartitionKey() {}
 
     /** The hash of a message's key; null if it has none. */
     public static @Nullable Integer hash(Message message) {
-        Object key = message.properties().get(PROPERTY);
-        if (key == null) {
-            return null;
-        }
-        byte[] utf8 = key.toString().getBytes(StandardCharsets.UTF_8);
-        return EntryCodec.crc32c(utf8, 0, utf8.length);
+        return KeyHash.of(message);
     }
 
     public static int partition(int hash, int count) {

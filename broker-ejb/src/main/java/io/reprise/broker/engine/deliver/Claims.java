@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Claims {
     private final Map<Long, Claim> inFlight = new HashMap<>();
+    /** Deliveries in prepared transactions, while their sessions are open. They still run, because a rollback would return them. */
+    private final Map<Long, Claim> prepared = new HashMap<>(0);
     /** How many are on their way back to their places. */
     private int returning;
     /** One of them came back since {@link #takeReturned}. */
@@ -32,6 +34,13 @@ final class Claims {
 
         Claim(EngineSession session) {
             this.session = session;
+        }
+
+        /** Whether the same client settles both. It would otherwise wait for its own transaction or acknowledgement. */
+        boolean isContinuedBy(EngineSession next) {
+            return returning == null
+                    && (next.flow().sharesClientSession(session.flow())
+                            || (delivery != null && delivery.isEnlisted() && next.sharesConnection(session)));
         }
     }
 
@@ -79,12 +88,6 @@ final class Claims {
         return claim != null && claim.returning != DeliveryFact.FAILED;
     }
 
-    /** Whether it is in flight to a consumer that uses batches. */
-    boolean isOfBatchingConsumer(long msgId) {
-        Claim claim = inFlight.get(msgId);
-        return claim != null && claim.delivery != null && claim.delivery.batchRole() != BatchRole.NONE;
-    }
-
     /** It was read; there must be a claim. */
     void read(long msgId, EngineDelivery delivery) {
         Objects.requireNonNull(inFlight.get(msgId)).delivery = delivery;
@@ -99,22 +102,55 @@ final class Claims {
         }
     }
 
-    /**
-     * Whether a message must be back in its place before this session goes on.
-     *
-     * @param exclusive also before a session of another flow does
-     */
-    boolean mustReturnBefore(EngineSession session, boolean exclusive) {
+    /** Whether one of the session's own messages must be back in its place before it goes on. */
+    boolean mustReturnBefore(EngineSession session) {
         if (returning == 0) {
             return false;
         }
         for (Claim claim : inFlight.values()) {
-            boolean inItsWay = claim.session == session || exclusive && claim.session.flow() != session.flow();
-            if (claim.returning != null && inItsWay) {
+            if (claim.returning != null && claim.session == session) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** Whether a delivery to another flow is still running, which a session of an exclusive endpoint must wait for. */
+    boolean isRunningElsewhere(EngineSession session) {
+        return (inFlight.size() > session.flow().inFlight() && anyPrecedes(inFlight, session))
+                || (!prepared.isEmpty() && anyPrecedes(prepared, session));
+    }
+
+    private static boolean anyPrecedes(Map<Long, Claim> claims, EngineSession session) {
+        for (Claim claim : claims.values()) {
+            if (claim.session.flow() != session.flow() && !claim.isContinuedBy(session)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Ends a claim whose transaction is prepared, and remembers it. Returns false, without effect, unless an open session has it. */
+    boolean prepare(long msgId) {
+        Claim claim = inFlight.get(msgId);
+        if (claim == null || claim.session.isClosed()) {
+            return false;
+        }
+        prepared.put(msgId, claim);
+        return drop(msgId);
+    }
+
+    List<Long> preparedBy(EngineSession session) {
+        return prepared.keySet().stream()
+                .filter(msgId -> Objects.requireNonNull(prepared.get(msgId)).session == session)
+                .toList();
+    }
+
+    /** Forgets a prepared delivery; whether there was one. */
+    boolean dropPrepared(long msgId) {
+        Claim claim = prepared.isEmpty() ? null : prepared.remove(msgId);
+        returned |= claim != null && claim.session.flow().isClosed();
+        return claim != null;
     }
 
     /** Whether one came back since this was last asked: those who waited for it are to look again. */
@@ -146,6 +182,7 @@ final class Claims {
             returned = true;
         }
         claim.session.flow().gaveUp();
+        returned |= claim.session.flow().isClosed(); // all sessions of a standby may start now
         return true;
     }
 

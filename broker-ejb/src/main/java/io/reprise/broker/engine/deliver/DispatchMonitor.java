@@ -7,6 +7,7 @@ import io.reprise.broker.engine.traffic.Traffic;
 import io.reprise.broker.model.endpoint.AccessType;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 
 /**
  * What the parts of one endpoint's dispatch ({@link EndpointDispatch} names them) share, and their one monitor: this object's. All
@@ -120,8 +121,8 @@ final class DispatchMonitor {
     }
 
     /**
-     * Whether a session may take something, were it there. Who failed at a message or gave it back, and whoever comes after a consumer of an
-     * exclusive endpoint, waits until that message is back in its place: else the later ones would overtake it [spec 4.1, 4.3].
+     * Whether a session may take something, were it there. A session waits until its failed or returned message is back in its place. On
+     * an exclusive endpoint it also waits for the deliveries of other flows to end. Later messages would otherwise overtake them.
      */
     boolean mayTake(EngineSession session) {
         return !session.isOver()
@@ -129,7 +130,9 @@ final class DispatchMonitor {
                 && isActive(session.flow())
                 && !places.solo().blocks(session)
                 && session.flow().hasRoom(config.settings().maxDeliveredUnackedMsgsPerFlow())
-                && !places.claims().mustReturnBefore(session, config.settings().accessType() == AccessType.EXCLUSIVE);
+                && !places.claims().mustReturnBefore(session)
+                && !(config.settings().accessType() == AccessType.EXCLUSIVE
+                        && places.claims().isRunningElsewhere(session));
     }
 
     /** Who is to be signalled after a change: everybody once a failed message is back, else one for whom there is something. */
@@ -145,7 +148,7 @@ final class DispatchMonitor {
     }
 
     /** Who waits until nothing is in flight looks again. */
-    void tellIfSettled() {
+    private void tellIfSettled() {
         if (places.claims().isEmpty()) {
             notifyAll();
         }
@@ -162,6 +165,13 @@ final class DispatchMonitor {
             woken = woken();
         }
         woken.forEach(EngineSession::signal);
+    }
+
+    /** Like {@link #change}, and returns whether the change took effect. */
+    boolean tryChange(BooleanSupplier change) {
+        boolean[] changed = {false};
+        change(() -> changed[0] = change.getAsBoolean());
+        return changed[0];
     }
 
     /** The same where it is changed who may get messages, or for several: everybody looks again. */

@@ -62,6 +62,8 @@ public final class EngineDelivery implements Delivery {
     /** Set when it is sent to a remote consumer. */
     private volatile @Nullable Runnable onOutcome;
 
+    private volatile boolean enlisted;
+
     private volatile OptionalInt strikesAfterLoss = OptionalInt.empty();
 
     private volatile BatchRole batchRole = BatchRole.NONE;
@@ -194,6 +196,15 @@ public final class EngineDelivery implements Delivery {
 
     void sendNow(Runnable callback) {
         onOutcome = callback;
+    }
+
+    /** Its remote consumer has accepted it in a transaction. */
+    void enlist() {
+        enlisted = true;
+    }
+
+    boolean isEnlisted() {
+        return enlisted;
     }
 
     boolean wasSent() {

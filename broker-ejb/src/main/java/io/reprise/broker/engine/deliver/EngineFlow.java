@@ -204,6 +204,14 @@ public abstract class EngineFlow implements Flow, Revocable {
                 acknowledged);
     }
 
+    boolean sharesClientSession(EngineFlow other) {
+        return !request.clientSession().isEmpty() && request.clientSession().equals(other.request.clientSession());
+    }
+
+    int inFlight() {
+        return inFlight;
+    }
+
     boolean hasRoom(int maxUnacked) {
         return inFlight < maxUnacked;
     }

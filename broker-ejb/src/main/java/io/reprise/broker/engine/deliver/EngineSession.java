@@ -43,7 +43,7 @@ final class EngineSession implements DeliverySession {
     private volatile @Nullable Runnable onClosed;
     private volatile boolean signalled;
     private volatile boolean closed;
-    private volatile boolean remote;
+    private volatile @Nullable EngineConnection connection;
 
     EngineSession(EndpointDispatch dispatch, EngineFlow flow) {
         this.dispatch = dispatch;
@@ -59,12 +59,16 @@ final class EngineSession implements DeliverySession {
         return dispatch.failures();
     }
 
-    void markRemote() {
-        remote = true;
+    void markRemote(EngineConnection remote) {
+        connection = remote;
     }
 
     boolean isRemote() {
-        return remote;
+        return connection != null;
+    }
+
+    boolean sharesConnection(EngineSession other) {
+        return connection != null && connection == other.connection;
     }
 
     EngineFlow flow() {
@@ -83,7 +87,7 @@ final class EngineSession implements DeliverySession {
 
     private @Nullable Delivery await(Duration timeout, Function<BooleanSupplier, @Nullable Delivery> now) {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
-        BooleanSupplier timedOut = timeout.isZero() || flow.scan() == null
+        BooleanSupplier timedOut = timeout.isZero() || (flow.scan() == null && !isPartitioned())
                 ? NO_TIME_OUT
                 : () -> System.nanoTime() - deadlineNanos >= 0
                         || Thread.currentThread().isInterrupted();
@@ -150,8 +154,10 @@ final class EngineSession implements DeliverySession {
 
     @Override
     public @Nullable EngineDelivery takeNow(BooleanSupplier timedOut) {
-        while (true) {
-            if (isOver()) {
+        for (long skipped = 0; ; skipped++) {
+            // A blocked key can have a long backlog. The next call continues behind the messages that this one has
+            // parked.
+            if (isOver() || (skipped >= SelectiveClaim.MIN_MESSAGES && isPartitioned() && timedOut.getAsBoolean())) {
                 return null;
             }
             long msgId = claim(timedOut);
@@ -203,6 +209,10 @@ final class EngineSession implements DeliverySession {
         }
         giveBack(next);
         return null;
+    }
+
+    private boolean isPartitioned() {
+        return dispatch.config().settings().partitionCount() > 0;
     }
 
     private long claim(BooleanSupplier timedOut) {
@@ -271,7 +281,7 @@ final class EngineSession implements DeliverySession {
             }
             return null;
         }
-        return take(slot, placement, outlook, message);
+        return handOver.keyGate().admits(this, slot.msgId(), message) ? take(slot, placement, outlook, message) : null;
     }
 
     private void tellIfLowered(long msgId, Outlook outlook, DeathReason death) {
@@ -467,6 +477,10 @@ final class EngineSession implements DeliverySession {
 
     DispatchContext context() {
         return dispatch.context();
+    }
+
+    boolean isClosed() {
+        return closed;
     }
 
     /** Whether nothing is presented here any more. */

@@ -25,6 +25,9 @@ final class FreeMessages {
     /** Told of every message that becomes free. */
     private final List<SelectorScan> scans = new ArrayList<>(0);
 
+    /** Free messages that no session may take yet; see {@link BlockedKeys}. Their lanes are in {@link #lanes}. */
+    private final PackedMap parked = new PackedMap();
+
     private final Partitions owners;
 
     // Maintained only on a partitioned queue. The partition count changes only while the queue is empty.
@@ -102,6 +105,22 @@ final class FreeMessages {
         add(lane, msgId);
     }
 
+    /** A taken message is free again for expiry and administrators, but no session gets it before {@link #unpark}. */
+    void park(long takenMsgId) {
+        parked.put(takenMsgId, 0);
+    }
+
+    /** Does nothing unless the message is parked. */
+    void unpark(long msgId) {
+        if (parked.remove(msgId)) {
+            putBack(msgId);
+        }
+    }
+
+    boolean isParked(long msgId) {
+        return parked.containsKey(msgId);
+    }
+
     private int laneOf(long takenMsgId) {
         return (int) lanes.getOrDefault(takenMsgId, Message.DEFAULT_PRIORITY);
     }
@@ -128,7 +147,7 @@ final class FreeMessages {
 
     /** Whether it is free, whatever its priority and partition. */
     boolean contains(long msgId) {
-        return find(msgId) != LaneBounds.NONE;
+        return find(msgId) != LaneBounds.NONE || isParked(msgId);
     }
 
     /** Returns the lane of a message, whether it is free or taken. */
@@ -181,7 +200,10 @@ final class FreeMessages {
     /** The lowest id of all priorities; {@link #NONE} if there is none. */
     long oldest() {
         if (owners.areUsed()) {
-            return bounds.first();
+            long first = bounds.first();
+            return parked.firstKey()
+                    .filter(msgId -> first == NONE || msgId < first)
+                    .orElse(first);
         }
         long oldest = NONE;
         for (Roaring64Bitmap ids : partitions.get(0)) {
@@ -207,7 +229,7 @@ final class FreeMessages {
     /** Takes one not younger than {@code lastMsgId}; {@link #NONE} if there is none. */
     long takeUpTo(long lastMsgId) {
         long oldest = oldest();
-        return oldest != NONE && oldest <= lastMsgId ? take(find(oldest), oldest) : NONE;
+        return oldest != NONE && oldest <= lastMsgId && take(oldest) ? oldest : NONE;
     }
 
     /** Takes this one, if it is free. */
@@ -216,7 +238,7 @@ final class FreeMessages {
         if (lane != LaneBounds.NONE) {
             take(lane, msgId);
         }
-        return lane != LaneBounds.NONE;
+        return lane != LaneBounds.NONE || parked.remove(msgId);
     }
 
     private long take(int lane, long msgId) {

@@ -9,9 +9,11 @@ import java.util.List;
  */
 final class HandOver {
     private final DispatchMonitor monitor;
+    private final KeyGate keyGate;
 
     HandOver(DispatchMonitor monitor) {
         this.monitor = monitor;
+        this.keyGate = new KeyGate(monitor);
     }
 
     // ---- looking and waiting ----
@@ -113,12 +115,15 @@ final class HandOver {
     void leave(EngineSession session) {
         monitor.changeForAll(() -> {
             monitor.waiting().remove(session);
-            monitor.places().buffers().giveBack(session);
-            monitor.places().remote().forget(session);
+            monitor.places().leave(session);
         });
     }
 
     // ---- taking ----
+
+    KeyGate keyGate() {
+        return keyGate;
+    }
 
     /** What is to be known of a claimed message before it is delivered. */
     Outlook outlook(int priority, long msgId) {
@@ -271,10 +276,6 @@ final class HandOver {
 
     /** A damaged message is kept out of the way; false if it was taken away meanwhile. */
     boolean hold(EngineSession session, long msgId) {
-        synchronized (monitor) {
-            boolean held = monitor.places().hold(session, msgId);
-            monitor.tellIfSettled();
-            return held;
-        }
+        return monitor.tryChange(() -> monitor.places().hold(session, msgId));
     }
 }

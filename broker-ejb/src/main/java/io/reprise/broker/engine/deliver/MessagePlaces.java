@@ -9,11 +9,9 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.message.Message;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.LongStream;
 
 /**
@@ -34,15 +32,14 @@ final class MessagePlaces {
     /** When replayed copies expire; of those that do. */
     private final PackedMap expirations = new PackedMap();
 
-    /** Messages of prepared batches. Their partitions stay with their sessions, so that a rollback keeps the order. */
-    private final Set<Long> pinningPartition = new HashSet<>(0);
-
+    private final BlockedKeys keys;
     private final FactBook facts;
 
     MessagePlaces(Partitions partitions, String endpoint) {
         this.partitions = partitions;
         this.free = new FreeMessages(partitions);
         this.buffers = new Buffers(free);
+        this.keys = new BlockedKeys(partitions, free);
         this.facts = new FactBook(endpoint);
     }
 
@@ -84,9 +81,13 @@ final class MessagePlaces {
         if (undecided) {
             free.addTaken(servedIn(lane), msgId);
             outOfReach.doubt(msgId);
+            keys.block(msgId);
         } else if (untilMillis > nowMillis) {
             free.addTaken(servedIn(lane), msgId);
             delays.add(msgId, untilMillis);
+            if (soFar > 0) {
+                keys.block(msgId);
+            }
         } else {
             free.add(servedIn(lane), msgId);
         }
@@ -103,6 +104,7 @@ final class MessagePlaces {
             claims.acknowledged(msgId);
         }
         boolean taken = drop(msgId) || outOfReach.forget(msgId) || buffers.take(msgId) || delays.remove(msgId);
+        keys.remove(msgId);
         free.forget(msgId, taken);
         if (attempts.remove(msgId)) {
             oftenFailed.remove(msgId);
@@ -123,6 +125,9 @@ final class MessagePlaces {
                 remote.doubt(msgId, 0); // its prepared batch was rolled back
             }
             seen(msgId, attemptsNow);
+            if (notBeforeMillis > nowMillis) {
+                keys.block(msgId);
+            }
             offer(msgId, notBeforeMillis, nowMillis);
         } else if (free.contains(msgId) || buffers.contains(msgId)) {
             // It came back from before a replay, and only now its consumer lets go of it.
@@ -165,18 +170,30 @@ final class MessagePlaces {
 
     void prepared(long msgId) {
         claims.acknowledged(msgId);
-        if (partitions.areUsed() && claims.isOfBatchingConsumer(msgId)) {
-            claims.drop(msgId);
-            pinningPartition.add(msgId);
-        } else if (!drop(msgId)) {
+        if (!claims.prepare(msgId) && !drop(msgId)) {
             // Delivered by an earlier core of this VPN, which was rebuilt since.
             takeUnpresented(msgId);
         }
         outOfReach.doubt(msgId);
+        keys.block(msgId);
         assert facts.holds(msgId, fact(msgId));
     }
 
     // ---- what sessions do ----
+
+    /** A session has closed. Its prepared deliveries are now in doubt, and keep only their keys waiting. */
+    void leave(EngineSession session) {
+        buffers.giveBack(session);
+        remote.forget(session);
+        claims.preparedBy(session).forEach(this::drop);
+    }
+
+    /** A claimed message waits for an earlier one of its key. */
+    void park(long claimedMsgId) {
+        drop(claimedMsgId);
+        free.park(claimedMsgId);
+        assert facts.holds(claimedMsgId, fact(claimedMsgId));
+    }
 
     /** Takes the next for a session. Of partitions nothing is sent ahead: they would stay with their session. */
     long claimNext(EngineSession session, int prefetch, int hungry) {
@@ -244,6 +261,9 @@ final class MessagePlaces {
     /** Out of the way, as damaged; false if it is not the session's. */
     boolean hold(EngineSession session, long msgId) {
         boolean held = claims.isOf(session, msgId) && drop(msgId) && outOfReach.hold(msgId);
+        if (held) {
+            keys.remove(msgId);
+        }
         assert facts.holds(msgId, fact(msgId));
         return held;
     }
@@ -310,6 +330,7 @@ final class MessagePlaces {
     void holdDamaged(long msgId) {
         if (outOfReach.restore(msgId) != null) {
             outOfReach.hold(msgId);
+            keys.remove(msgId);
         }
         assert facts.holds(msgId, fact(msgId));
     }
@@ -318,6 +339,7 @@ final class MessagePlaces {
         long msgId = slot.msgId();
         if (outOfReach.restore(msgId) != null) {
             outOfReach.dead(reason).add(slot, attempts(msgId));
+            keys.remove(msgId);
         }
         assert facts.holds(msgId, fact(msgId));
     }
@@ -339,7 +361,8 @@ final class MessagePlaces {
 
     /** Adds a message to the {@link IdIndex}, unless it has left the endpoint. Returns false if the index is full. */
     boolean index(int lane, long msgId, Message message) {
-        boolean present = free.contains(servedIn(lane), msgId) || fact(msgId) != DeliveryFact.FREE;
+        boolean present =
+                free.contains(servedIn(lane), msgId) || free.isParked(msgId) || fact(msgId) != DeliveryFact.FREE;
         return !present || free.index().add(Lanes.priority(lane), msgId, message);
     }
 
@@ -374,6 +397,10 @@ final class MessagePlaces {
 
     Claims claims() {
         return claims;
+    }
+
+    BlockedKeys keys() {
+        return keys;
     }
 
     RemoteNotes remote() {
@@ -422,7 +449,7 @@ final class MessagePlaces {
 
     private boolean drop(long msgId) {
         boolean dropped = claims.drop(msgId);
-        if (dropped || pinningPartition.remove(msgId)) {
+        if (dropped || claims.dropPrepared(msgId)) {
             partitions.gaveUp(free.partitionOf(msgId));
         }
         return dropped;

@@ -27,7 +27,7 @@ final class RemoteLink implements DeliverySession {
         this.connection = connection;
         this.gate = gate;
         this.session = session;
-        session.markRemote();
+        session.markRemote(connection);
         this.returns = session.dispatch().remoteReturns();
     }
 
@@ -140,6 +140,7 @@ final class RemoteLink implements DeliverySession {
             EngineDelivery delivery = session.find(token);
             if (delivery != null && open.contains(delivery)) {
                 answered(delivery);
+                delivery.enlist();
                 connection.enlisted().add(delivery);
             }
             return delivery;

@@ -51,6 +51,7 @@ final class RemoteReturns {
         release(delivery, places -> {
             if (places.remote().released(delivery) >= DELAYED_FROM_RELEASE) {
                 places.delay(delivery.msgId(), monitor.context().clock().millis() + RELEASE_DELAY_MILLIS);
+                places.keys().block(delivery.msgId());
             }
         });
         timer.schedule();

@@ -58,11 +58,7 @@ public final class Seizures {
 
     /** The same with one that this session has claimed and not been presented; false if it was taken away meanwhile. */
     boolean seizeClaimed(EngineSession session, long msgId) {
-        synchronized (monitor) {
-            boolean seized = monitor.places().seizeClaimed(session, msgId);
-            monitor.tellIfSettled();
-            return seized;
-        }
+        return monitor.tryChange(() -> monitor.places().seizeClaimed(session, msgId));
     }
 
     /** Whether a message that was seized is so still: a replay that began since has let go of it, and what is there now is another. */
@@ -81,9 +77,7 @@ public final class Seizures {
 
     /** Seized messages that have died and can go nowhere: they stay, out of everybody's reach, until {@link #releaseHeld}. */
     void hold(List<MessageSlot> messages, DeathReason reason) {
-        synchronized (monitor) {
-            messages.forEach(slot -> monitor.places().holdSeized(slot, reason));
-        }
+        monitor.changeForAll(() -> messages.forEach(slot -> monitor.places().holdSeized(slot, reason)));
     }
 
     /**
@@ -113,9 +107,7 @@ public final class Seizures {
 
     /** Holds a seized message that cannot be read. */
     public void holdDamaged(long msgId) {
-        synchronized (monitor) {
-            monitor.places().holdDamaged(msgId);
-        }
+        monitor.change(() -> monitor.places().holdDamaged(msgId));
     }
 
     boolean holdsDead() {

@@ -19,7 +19,7 @@ final class SelectiveClaim {
     private static final System.Logger LOG = SafeLogger.of(SelectiveClaim.class);
 
     /** Read regardless of the time-out, so that even the shortest receive makes progress. */
-    private static final int MIN_MESSAGES = 32;
+    static final int MIN_MESSAGES = 32;
 
     private final EndpointDispatch dispatch;
     private final EngineSession session;

@@ -30,7 +30,6 @@ import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -205,19 +204,6 @@ class PartitionedQueueTest {
         assertThat(one.receive(NOW)).isNull();
         broker.acknowledge(again);
         assertThat(nextText(one)).isEqualTo("a2");
-    }
-
-    @Test
-    void oneThatWaitsAfterItsFailureIsOvertaken() {
-        broker.createQueue("q", partitioned(3).with(EndpointAttributes.REDELIVERY_DELAY_ENABLED, true), "q");
-        DeliverySession session = broker.consume("q");
-        publish("k", "a1", "a2");
-        session.release(next(session));
-        broker.awaitCommitter();
-
-        assertThat(broker.drain(session)).containsExactly("a2");
-        broker.clock.advance(Duration.ofSeconds(1));
-        assertThat(broker.drain(session)).containsExactly("a1");
     }
 
     @Test

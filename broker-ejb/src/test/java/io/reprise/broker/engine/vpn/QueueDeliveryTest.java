@@ -60,12 +60,12 @@ class QueueDeliveryTest {
 
         assertThat(second.isActive()).isTrue();
         assertThat(third.isActive()).isFalse();
-        assertThat(nextText(onSecond)).isEqualTo("m2");
-        assertThat(nextText(onThird)).isNull();
+        assertThat(nextText(onSecond)).isNull();
         onFirst.close();
         broker.awaitCommitter();
+        assertThat(nextText(onThird)).isNull();
         assertThat(nextText(onSecond)).isEqualTo("m1");
-        assertThat(nextText(onSecond)).isEqualTo("m3");
+        assertThat(nextText(onSecond)).isEqualTo("m2");
     }
 
     @Test

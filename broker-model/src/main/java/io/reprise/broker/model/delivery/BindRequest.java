@@ -17,6 +17,8 @@ import java.util.List;
  * @param prefetch how many messages may be sent ahead to each of its sessions; inherits from the endpoint
  * @param redelivery what it wants for its own failures
  * @param topics what it subscribes to by this bind: it needs the right to, as long as it is bound; empty for who takes what is there
+ * @param clientSession a unique id of the client's session, if that can settle messages after closing their consumer; otherwise empty. On
+ *     an exclusive endpoint a flow waits for the unsettled messages of other flows, unless they have the same id
  */
 public record BindRequest(
         EndpointKind kind,
@@ -25,7 +27,20 @@ public record BindRequest(
         String selector,
         Prefetch prefetch,
         RedeliveryOverride redelivery,
-        List<TopicFilter> topics) {
+        List<TopicFilter> topics,
+        String clientSession) {
+    /** For a consumer that shares no session with others. */
+    public BindRequest(
+            EndpointKind kind,
+            String endpointName,
+            String clientName,
+            String selector,
+            Prefetch prefetch,
+            RedeliveryOverride redelivery,
+            List<TopicFilter> topics) {
+        this(kind, endpointName, clientName, selector, prefetch, redelivery, topics, "");
+    }
+
     /** For a consumer of what is there. */
     public BindRequest(
             EndpointKind kind,

@@ -48,9 +48,10 @@ final class ConsumerBinding {
     /**
      * Binds it, and asks for the replay that its destination's options want before it takes a message.
      *
+     * @param connectionEnlisted whether all sessions of the connection work in one JTA transaction, and so count as one
      * @throws BrokerException if the engine refuses; then nothing has changed
      */
-    Flow bind(JmsConsumerInfo info) {
+    Flow bind(JmsConsumerInfo info, boolean connectionEnlisted) {
         ConsumerRequest.Kind kind = info.getDestination().isQueue()
                 ? ConsumerRequest.Kind.QUEUE
                 : ConsumerRequest.Kind.ofTopic(info.isDurable(), info.isShared());
@@ -63,7 +64,8 @@ final class ConsumerBinding {
                 subscription,
                 selector(info),
                 connection.getClientId(),
-                Destinations.isDeclared(info.getDestination()));
+                Destinations.isDeclared(info.getDestination()),
+                (connectionEnlisted ? connection.getId() : info.getParentId()).toString());
         return flows.openRebinding(request);
     }
 

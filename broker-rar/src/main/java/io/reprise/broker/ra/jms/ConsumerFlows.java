@@ -115,7 +115,8 @@ public record ConsumerFlows(Broker broker, Caller caller, MessageVpn vpn, Instan
                                 selector,
                                 Prefetch.INHERIT,
                                 RedeliveryOverride.NONE,
-                                topics));
+                                topics,
+                                request.clientSession()));
     }
 
     private static void requireReplayable(ConsumerRequest request, ReplayWish wish) {

@@ -9,6 +9,7 @@ import io.reprise.broker.ra.jms.options.DestinationOptions;
  * @param subscription the {@link SubscriptionEndpoint} name of a durable or shared subscription; otherwise empty
  * @param selector empty for all messages
  * @param standard whether a new endpoint gets the Jakarta Messaging defaults
+ * @param clientSession see {@link io.reprise.broker.model.delivery.BindRequest#clientSession}
  */
 public record ConsumerRequest(
         Kind kind,
@@ -16,7 +17,19 @@ public record ConsumerRequest(
         String subscription,
         String selector,
         String clientName,
-        boolean standard) {
+        boolean standard,
+        String clientSession) {
+    /** For a remote consumer, whose connection the engine knows. */
+    public ConsumerRequest(
+            Kind kind,
+            DestinationOptions destination,
+            String subscription,
+            String selector,
+            String clientName,
+            boolean standard) {
+        this(kind, destination, subscription, selector, clientName, standard, "");
+    }
+
     /** A queue, or one of the four kinds of topic subscription [JMS 3.1 §8.3]. */
     public enum Kind {
         QUEUE,

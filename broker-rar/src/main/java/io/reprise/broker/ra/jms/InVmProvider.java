@@ -129,7 +129,8 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
                     "Cannot create a connection consumer; use a message listener or a message-driven bean",
                     ErrorCode.NOT_SUPPORTED.slug());
         }
-        session(info.getParentId()).addConsumer(new ConsumerLink(info, binding.bind(info), resources));
+        session(info.getParentId())
+                .addConsumer(new ConsumerLink(info, binding.bind(info, branch.isJoined()), resources));
     }
 
     private static void requireDestination(JmsProducerInfo info) {

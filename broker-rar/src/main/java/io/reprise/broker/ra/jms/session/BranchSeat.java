@@ -48,7 +48,7 @@ public final class BranchSeat implements ConnectionBranch {
         return callerIsRolledBack.getAsBoolean();
     }
 
-    synchronized boolean isJoined() {
+    public synchronized boolean isJoined() {
         return joined != null;
     }
 

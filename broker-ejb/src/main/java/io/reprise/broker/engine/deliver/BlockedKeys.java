@@ -1,0 +1,97 @@
+package io.reprise.broker.engine.deliver;
+
+import io.reprise.broker.engine.collection.PackedTable;
+import io.reprise.broker.engine.log.Lanes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the order of a key on a partitioned queue while one of its messages waits for redelivery or is held by a prepared transaction
+ * [ADR 10]. That message starts a line, and later messages of the key join it as sessions read them. They are parked, so that other
+ * keys continue, and are offered again one at a time. The first message of a line is never parked.
+ *
+ * <p>Holds at most two packed rows per message on the queue, and is rebuilt after a restart. Guarded by the {@link DispatchMonitor}.
+ */
+final class BlockedKeys {
+    private static final long BEFORE_ALL = -1;
+
+    private final Partitions partitions;
+    private final FreeMessages free;
+
+    /** Partition and id of messages that block their key. The key is in the body, and is read only when the partition is served. */
+    private final PackedTable unidentified = new PackedTable(2);
+
+    /** Line, rank of the priority and id, so that each line is in delivery order. */
+    private final PackedTable lines = new PackedTable(3);
+
+    /** Id, then line and rank. */
+    private final PackedTable byId = new PackedTable(1);
+
+    BlockedKeys(Partitions partitions, FreeMessages free) {
+        this.partitions = partitions;
+        this.free = free;
+    }
+
+    /** Makes later messages of its key wait until this one is delivered again or leaves. It must not be free. */
+    void block(long msgId) {
+        if (partitions.areUsed() && byId.get(msgId) == null) {
+            unidentified.put(free.partitionOf(msgId), msgId);
+        }
+    }
+
+    /** Returns a message whose key must be known before a claimed one is admitted; {@link FreeMessages#NONE} if there is none. */
+    long nextUnidentified(long claimedMsgId) {
+        int partition = free.partitionOf(claimedMsgId);
+        long[] row = unidentified.isEmpty() ? null : unidentified.higher(partition, BEFORE_ALL);
+        return row != null && row[0] == partition ? row[1] : FreeMessages.NONE;
+    }
+
+    /** @param keyHash null if the message has no key or cannot be read; it then blocks nothing */
+    void identify(long msgId, @Nullable Integer keyHash) {
+        int lane = free.lane(msgId);
+        if (unidentified.remove(Lanes.partition(lane), msgId) != null && keyHash != null) {
+            join(msgId, lane, keyHash);
+        }
+    }
+
+    /** Whether a claimed message may be delivered now. If not, it has joined its key's line, and the caller must park it. */
+    boolean admit(long claimedMsgId, int keyHash) {
+        if (lines.isEmpty()) {
+            return true;
+        }
+        int lane = free.lane(claimedMsgId);
+        long line = join(claimedMsgId, lane, keyHash);
+        boolean first = firstOf(line) == claimedMsgId;
+        if (first) {
+            remove(claimedMsgId);
+        }
+        return first;
+    }
+
+    /** The message blocks no other any more. Call it while its lane is still known. */
+    void remove(long msgId) {
+        if (!unidentified.isEmpty()) {
+            unidentified.remove(Lanes.partition(free.lane(msgId)), msgId);
+        }
+        long[] row = byId.isEmpty() ? null : byId.remove(msgId);
+        if (row != null) {
+            lines.remove(row[1], row[2], msgId);
+            long next = firstOf(row[1]);
+            if (next != FreeMessages.NONE) {
+                free.unpark(next);
+            }
+        }
+    }
+
+    private long join(long msgId, int lane, int keyHash) {
+        long line = ((long) Lanes.partition(lane) << Integer.SIZE) | Integer.toUnsignedLong(keyHash);
+        int rank = Lanes.PRIORITIES - Lanes.priority(lane);
+        lines.put(line, rank, msgId);
+        byId.put(msgId, line, rank);
+        return line;
+    }
+
+    private long firstOf(long line) {
+        long[] row = lines.higher(line, BEFORE_ALL, BEFORE_ALL);
+        return row != null && row[0] == line ? row[2] : FreeMessages.NONE;
+    }
+}

@@ -1,0 +1,59 @@
+package io.reprise.broker.engine.deliver;
+
+import io.reprise.broker.engine.log.KeyHash;
+import io.reprise.broker.engine.store.StoreUnavailableException;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageCodec;
+import org.jspecify.annotations.Nullable;
+
+/** Checks a session's claimed message against the {@link BlockedKeys}. Reads happen outside the {@link DispatchMonitor}. Thread-safe. */
+final class KeyGate {
+    private final DispatchMonitor monitor;
+
+    KeyGate(DispatchMonitor monitor) {
+        this.monitor = monitor;
+    }
+
+    /** Returns false if the message must wait for an earlier one of its key, or was taken away. The claim has then ended. */
+    boolean admits(EngineSession session, long msgId, Message message) {
+        Integer keyHash = monitor.config().settings().partitionCount() == 0 ? null : KeyHash.of(message);
+        if (keyHash == null) {
+            return true;
+        }
+        while (true) {
+            long blocking;
+            synchronized (monitor) {
+                MessagePlaces places = monitor.places();
+                if (!places.claims().isOf(session, msgId)) {
+                    return false;
+                }
+                blocking = places.keys().nextUnidentified(msgId);
+                if (blocking == FreeMessages.NONE && places.keys().admit(msgId, keyHash)) {
+                    return true;
+                }
+                if (blocking == FreeMessages.NONE) {
+                    places.park(msgId);
+                    break;
+                }
+            }
+            Integer blockedHash = blocking == msgId ? keyHash : readKeyHash(blocking);
+            synchronized (monitor) {
+                monitor.places().keys().identify(blocking, blockedHash);
+            }
+        }
+        monitor.change(() -> {}); // the partition may have moved to a session that waits for it
+        return false;
+    }
+
+    /** A damaged message has no key here. The session that takes it reports and holds it [LOG.md L11]. */
+    private @Nullable Integer readKeyHash(long msgId) {
+        try {
+            StoredContent stored = monitor.context().reader().readSingle(msgId);
+            return stored == null ? null : KeyHash.of(MessageCodec.decode(stored.content()));
+        } catch (StoreUnavailableException e) {
+            throw e.readFailure("message " + msgId + " on " + monitor.config().label());
+        } catch (RuntimeException damaged) {
+            return null;
+        }
+    }
+}
