@@ -59,7 +59,7 @@
     <version.microprofile.health>4.0.1</version.microprofile.health>
     <!-- As in version.wildfly. -->
     <version.undertow>2.3.23.Final</version.undertow>
-    <version.parsson>1.1.7</version.parsson>
+    <version.parsson>1.1.9</version.parsson>
     <version.cloudevents>4.0.1</version.cloudevents>
     <!-- Checks -->
     <version.jspecify>1.0.1</version.jspecify>

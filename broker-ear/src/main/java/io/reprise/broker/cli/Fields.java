@@ -4,6 +4,7 @@ import jakarta.json.JsonArray;
 import jakarta.json.JsonException;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonReaderFactory;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import jakarta.json.spi.JsonProvider;
@@ -17,10 +18,14 @@ import java.util.Optional;
 final class Fields {
     private static final JsonProvider JSON = JsonProvider.provider();
 
+    /** Parsson's default limit of 15,000,000 characters is less than a message may have. */
+    private static final JsonReaderFactory READERS =
+            JSON.createReaderFactory(Map.of("org.eclipse.parsson.maxParsingLimit", Integer.MAX_VALUE));
+
     private Fields() {}
 
     static Optional<JsonObject> parse(String text) {
-        try (var reader = JSON.createReader(new StringReader(text))) {
+        try (var reader = READERS.createReader(new StringReader(text))) {
             return reader.readValue() instanceof JsonObject object ? Optional.of(object) : Optional.empty();
         } catch (JsonException malformed) {
             return Optional.empty();

@@ -28,9 +28,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads JSON that comes from outside, strictly: one object, UTF-8, no name twice, nothing after it. Stateless. */
 public final class StrictJson {
-    private static final JsonParserFactory PARSERS = Json.createParserFactory(Map.of());
-    private static final JsonReaderFactory READERS =
-            Json.createReaderFactory(Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE));
+    /** Parsson's default of 15,000,000 characters is less than a message may have. Callers bound their input. */
+    private static final String SIZE_LIMIT = "org.eclipse.parsson.maxParsingLimit";
+
+    private static final JsonParserFactory PARSERS = Json.createParserFactory(Map.of(SIZE_LIMIT, Integer.MAX_VALUE));
+    private static final JsonReaderFactory READERS = Json.createReaderFactory(
+            Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE, SIZE_LIMIT, Integer.MAX_VALUE));
 
     private static final Pattern CHARACTER_CODE = Pattern.compile("^Unexpected char (-?\\d{1,5})");
     private static final Map<String, String> TOKENS = Map.of(

@@ -82,6 +82,7 @@ final class HttpPoster implements AutoCloseable {
                 .disableRedirectHandling()
                 .disableAutomaticRetries()
                 .disableCookieManagement()
+                .disableContentCompression()
                 .disableAuthCaching()
                 .disableConnectionState()
                 .build();

@@ -1,8 +1,6 @@
 package io.reprise.broker.it.suite;
 
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
-import java.io.StringReader;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -42,7 +40,7 @@ public final class LiveStream implements Flow.Subscriber<String>, AutoCloseable 
      */
     public record Event(String name, String id, String data) {
         public JsonObject json() {
-            return Json.createReader(new StringReader(data)).readObject();
+            return JsonText.object(data);
         }
 
         /** Such as {@code UPDATE 142}; of a status its name. */

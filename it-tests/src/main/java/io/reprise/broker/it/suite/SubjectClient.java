@@ -1,9 +1,7 @@
 package io.reprise.broker.it.suite;
 
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -78,7 +76,7 @@ public final class SubjectClient {
                 throw new IllegalStateException(
                         path + " was answered " + response.statusCode() + ": " + response.body());
             }
-            return Json.createReader(new StringReader(response.body())).readObject();
+            return JsonText.object(response.body());
         } catch (IOException failure) {
             throw new UncheckedIOException(method + " " + request.uri() + ": " + failure, failure);
         } catch (InterruptedException interrupted) {
