@@ -176,6 +176,15 @@ class SelectorTest {
             s NOT BETWEEN 1 AND 2 | false
             s < q OR s > q | false
             s * 2 = 4 OR b | true
+            # so are IN, LIKE, NOT IN and NOT LIKE of a value that is not a string
+            n IN ('5') OR n LIKE '5' | false
+            n NOT IN ('a') | false
+            b NOT IN ('a') | false
+            NOT (d IN ('a')) | true
+            n NOT LIKE 'a%' | false
+            NOT (b NOT LIKE 'a%') | true
+            JMSPriority NOT IN ('a') | false
+            n NOT IN ('a') OR b | true
             # Java's literals and numeric promotion
             n/2 = 2 AND -n/2 = -2 | true
             f / 2 = 1.25 | true

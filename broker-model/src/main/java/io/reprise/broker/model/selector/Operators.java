@@ -34,7 +34,7 @@ final class Operators {
         };
     }
 
-    /** LIKE and IN. */
+    /** LIKE, IN, NOT LIKE and NOT IN. All four are false for a value that is not a string, as = and {@code <>} are. */
     static Expression testString(Expression operand, Predicate<String> test) {
         return fields -> {
             Object value = operand.evaluate(fields);

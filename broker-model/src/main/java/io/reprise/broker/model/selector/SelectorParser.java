@@ -136,8 +136,7 @@ public final class SelectorParser {
             return left.toCondition(between(ordered(left), negated));
         }
         if (tokens.at("LIKE", "IN")) {
-            Expression test = stringTest(left);
-            return left.toCondition(negated ? Operators.not(test) : test);
+            return left.toCondition(stringTest(left, negated));
         }
         if (negated) {
             throw tokens.unexpected("BETWEEN, LIKE or IN");
@@ -154,19 +153,18 @@ public final class SelectorParser {
                 : Operators.and(Operators.comparison(">=", value, low), Operators.comparison("<=", value, high));
     }
 
-    private Expression stringTest(Operand left) {
+    private Expression stringTest(Operand left, boolean negated) {
         Token operator = tokens.next();
         if (left.type() != Type.FIELD) {
             throw tokens.error(operator, operator.text() + " needs a name alone before it");
         }
         if (operator.text().equals("LIKE")) {
-            return Operators.testString(left.expression(), pattern()::matches);
+            LikePattern pattern = pattern();
+            return Operators.testString(left.expression(), text -> pattern.matches(text) != negated);
         }
         Set<String> values = Set.copyOf(strings());
-        return Indexable.oneOf(
-                Operators.testString(left.expression(), values::contains),
-                left.start().unquoted(),
-                values);
+        Expression test = Operators.testString(left.expression(), text -> values.contains(text) != negated);
+        return negated ? test : Indexable.oneOf(test, left.start().unquoted(), values);
     }
 
     private LikePattern pattern() {
