@@ -18,7 +18,7 @@ public final class FirstDelivery {
     /** Says in the entry that places it how long a message waits, on each endpoint where it does. */
     static void delay(MessageSlot placed, VpnState state, EndpointDirectory directory, Draft draft) {
         // On a dead message queue nothing waits for what its publisher said.
-        boolean dead = placed.alias() != null && placed.alias().dead();
+        boolean dead = placed.deadLetter() != null;
         for (Placement placement : placed.placements()) {
             EndpointConfig endpoint = directory.byId(placement.endpointId());
             EndpointState on = state.endpoint(placement.endpointId());

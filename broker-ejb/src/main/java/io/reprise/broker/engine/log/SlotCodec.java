@@ -30,6 +30,9 @@ final class SlotCodec {
     private static final int COPY = 2;
     private static final int DEAD_WITH_FAILURE = 3;
 
+    /** Added to the kind if the ids of earlier endpoints follow. */
+    private static final int EARLIER_HOMES = 1 << 2;
+
     private SlotCodec() {}
 
     static void writeAll(WireWriter out, List<MessageSlot> slots) {
@@ -136,7 +139,13 @@ final class SlotCodec {
         Death first = alias.first();
         DeliveryFailure failure = alias.dead() ? alias.failure() : null;
         int dead = failure == null ? DEAD : DEAD_WITH_FAILURE;
-        out.writeVarLong(alias.rootMsgId()).writeByte(first == null ? COPY : alias.dead() ? dead : RETRIED);
+        int kind = first == null ? COPY : alias.dead() ? dead : RETRIED;
+        List<Long> earlier = alias.earlierHomes();
+        out.writeVarLong(alias.rootMsgId()).writeByte(kind | (earlier.isEmpty() ? 0 : EARLIER_HOMES));
+        if (!earlier.isEmpty()) {
+            out.writeVarInt(earlier.size());
+            earlier.forEach(out::writeVarLong);
+        }
         out.writeVarLong(alias.home()).writeString(alias.homeName());
         if (first == null) {
             return;
@@ -150,7 +159,12 @@ final class SlotCodec {
 
     private static Alias readAlias(WireReader in) {
         long rootMsgId = in.readVarLong();
-        int kind = in.readByte();
+        int flags = in.readByte();
+        int kind = flags & ~EARLIER_HOMES;
+        List<Long> earlier = new ArrayList<>(0);
+        for (int left = kind == flags ? 0 : in.readCount(); left > 0; left--) {
+            earlier.add(in.readVarLong());
+        }
         long home = in.readVarLong();
         String homeName = in.readString();
         if (kind == COPY) {
@@ -162,11 +176,10 @@ final class SlotCodec {
             throw new MalformedWireException("death reason " + reason + ", allowed 0-" + (reasons.length - 1));
         }
         Death first = new Death(reasons[reason], in.readString(), in.readVarLong(), in.readVarInt());
-        if (kind == DEAD_WITH_FAILURE) {
-            return new Alias(
-                    rootMsgId, true, home, homeName, first, new DeliveryFailure(in.readString(), in.readString()));
-        }
-        return new Alias(rootMsgId, kind == DEAD, home, homeName, first);
+        DeliveryFailure failure =
+                kind == DEAD_WITH_FAILURE ? new DeliveryFailure(in.readString(), in.readString()) : null;
+        return new Alias(
+                rootMsgId, kind == DEAD || failure != null, home, homeName, first, failure, List.copyOf(earlier));
     }
 
     private static void writeBody(WireWriter out, BodyLocation body, @Nullable UploadRef upload) {

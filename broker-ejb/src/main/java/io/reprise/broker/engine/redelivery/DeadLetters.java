@@ -19,6 +19,7 @@ import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.traffic.Traffic;
+import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
@@ -75,7 +76,14 @@ final class DeadLetters {
         count(on, reason, Traffic.Disposal.MOVED);
         Death before = slot.alias() == null ? null : slot.alias().first();
         Death first = before == null ? new Death(reason, on.name(), draft.nowMillis(), deliveries) : before;
-        Alias alias = new Alias(slot.rootMsgId(), true, on.id(), on.name(), first, failures.of(slot, deliveries));
+        Alias alias = new Alias(
+                slot.rootMsgId(),
+                true,
+                on.id(),
+                on.name(),
+                first,
+                failures.of(slot, deliveries),
+                ReturnPath.of(slot.alias(), directory).endpointIds());
         // Nothing there expires by what its publisher or its old endpoint said.
         place(
                 slot.moved(
@@ -89,7 +97,8 @@ final class DeadLetters {
     }
 
     /**
-     * A dead message goes back to where it died, as new: not delivered yet, its time to live from the beginning.
+     * A dead message goes back to where it died, as new: not delivered yet, its time to live from the beginning. If that is
+     * another dead message queue, it is still a dead letter there.
      *
      * @return what is in its way, and nothing was done; null if it went
      */
@@ -97,12 +106,14 @@ final class DeadLetters {
     Obstruction retry(AckRef ref, DeadMessage message, Draft draft) {
         MessageSlot slot = message.slot();
         Alias alias = slot.alias();
-        if (alias == null || !alias.dead()) {
+        DeadLetter letter = slot.deadLetter();
+        if (alias == null || letter == null) {
             return new Obstruction(RetryObstacle.NOT_DEAD, "it was published to this queue, not dead-lettered");
         }
-        EndpointConfig home = directory.byId(alias.home());
+        ReturnPath path = ReturnPath.of(alias, directory);
+        EndpointConfig home = path.next(directory);
         if (home == null) {
-            return new Obstruction(RetryObstacle.ORIGIN_DELETED, "'" + alias.homeName() + "' was deleted");
+            return new Obstruction(RetryObstacle.ORIGIN_DELETED, "'" + letter.endpointName() + "' was deleted");
         }
         if (home.id() == ref.endpointId()) {
             return new Obstruction(RetryObstacle.NO_ROOM, home.label() + " is both its source and its current queue");
@@ -115,7 +126,8 @@ final class DeadLetters {
             return new Obstruction(
                     RetryObstacle.REPLACED, home.label() + " is a last-value queue with a newer message");
         }
-        long expirationMillis = Admission.deadline(draft.nowMillis(), message.ttlMillis());
+        List<Long> rest = path.before(home);
+        long expirationMillis = rest.isEmpty() ? Admission.deadline(draft.nowMillis(), message.ttlMillis()) : 0;
         place(
                 slot.moved(
                         Admission.placement(
@@ -124,8 +136,8 @@ final class DeadLetters {
                                 slot.priority(),
                                 expirationMillis,
                                 draft.nowMillis()),
-                        expirationMillis,
-                        new Alias(alias.rootMsgId(), false, alias.home(), alias.homeName(), alias.first())),
+                        rest.isEmpty() ? expirationMillis : slot.senderExpirationMillis(),
+                        new Alias(alias.rootMsgId(), false, home.id(), home.name(), alias.first(), null, rest)),
                 draft);
         draft.remove(ref, Removal.RETRIED);
         return null;
@@ -137,7 +149,7 @@ final class DeadLetters {
     }
 
     /** Estimates what {@link #die} would accept. Any thread may call this. */
-    private DeadLetterRoom room(EndpointConfig on) {
+    DeadLetterRoom room(EndpointConfig on) {
         EndpointConfig target = target(on);
         if (isDeleted(on, target, true)) {
             return new DeadLetterRoom(Long.MAX_VALUE, Long.MAX_VALUE, true);
@@ -158,7 +170,7 @@ final class DeadLetters {
             return Long.MAX_VALUE;
         }
         boolean makesRoom = settings.overflowPolicy() == OverflowPolicy.DISCARD_OLD && there.canDiscard();
-        return settings.maxSpoolBytes() - (makesRoom ? 0 : there.durable().sizeBytes());
+        return settings.maxSpoolBytes() - (makesRoom ? 0 : there.durable().usedBytes());
     }
 
     private void place(MessageSlot moved, Draft draft) {

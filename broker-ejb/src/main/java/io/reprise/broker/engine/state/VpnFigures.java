@@ -10,6 +10,8 @@ import java.util.Map;
  * @param lastMsgId the last id given
  * @param spooledMessages references on all endpoints
  * @param spooledBytes their bytes
+ * @param reservedBytes what prepared branches will add to them
+ * @param reservedLogBytes what prepared branches will add to the replay log
  * @param logEntries entries stored
  * @param preparedBranches branches undecided
  * @param oldestPreparedCommitNo the entry that prepared the oldest of them; 0 if there are none
@@ -21,6 +23,8 @@ public record VpnFigures(
         long lastMsgId,
         long spooledMessages,
         long spooledBytes,
+        long reservedBytes,
+        long reservedLogBytes,
         long logEntries,
         int preparedBranches,
         long oldestPreparedCommitNo,
@@ -33,6 +37,8 @@ public record VpnFigures(
                 state.lastMsgId(),
                 state.spooledMessages(),
                 state.spooledBytes(),
+                state.reservedBytes(),
+                state.reservedLogBytes(),
                 state.entries().entries(),
                 state.branches().size(),
                 oldestPrepared(state),

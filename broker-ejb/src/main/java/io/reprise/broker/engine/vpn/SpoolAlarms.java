@@ -94,7 +94,7 @@ final class SpoolAlarms {
             EndpointConfig endpoint,
             EndpointDispatch dispatch,
             Map<String, String> details) {
-        long usedBytes = dispatch.durable().sizeBytes();
+        long usedBytes = dispatch.durable().usedBytes();
         if (usedBytes == 0) {
             return;
         }
@@ -107,7 +107,7 @@ final class SpoolAlarms {
 
     private Map<String, String> vpnSpool(VpnCore core) {
         long quotaBytes = core.directory().vpn().settings().maxSpoolBytes();
-        long usedBytes = core.figures().spooledBytes();
+        long usedBytes = core.figures().spooledBytes() + core.figures().reservedBytes();
         boolean before = alarms.holds(AlarmCode.VPN_SPOOL_FILLING, life.vpn(), "");
         return SPOOL.isOver(usedBytes, quotaBytes, before)
                 ? Map.of("", QuotaLine.used(usedBytes, quotaBytes))
@@ -121,7 +121,8 @@ final class SpoolAlarms {
             return Map.of();
         }
         long quotaBytes = log.settings().maxSpoolBytes();
-        long usedBytes = core.figures().replayLog().usageBytes();
+        long usedBytes =
+                core.figures().replayLog().usageBytes() + core.figures().reservedLogBytes();
         boolean before = alarms.holds(AlarmCode.REPLAY_LOG_FILLING, life.vpn(), log.name());
         boolean isTrimmed = life.counters().trimmed.count(clock.millis()) > 0;
         return REPLAY_LOG.isOver(usedBytes, quotaBytes, before || isTrimmed)

@@ -55,6 +55,16 @@ class StoredMovesFormat1Test {
         assertThat(HexFormat.of().formatHex(head)).contains("0703020171" + "0001710105" + "0145016d");
     }
 
+    @Test
+    void writesEarlierSourcesAfterTheKind() {
+        Alias alias = new Alias(7, true, 2, "d", new Death(DeathReason.REDELIVERY, "q", 1, 5), null, List.of(300L, 9L));
+
+        byte[] head = EntryCodec.encode(new EntryHead(8, 1, 0, 0, List.of(moved(8, true, alias)), List.of()));
+
+        assertThat(HexFormat.of().formatHex(head)).contains("0705" + "02ac0209" + "020164" + "0001710105");
+        assertThat(EntryCodec.decode(head).messages().get(0).alias()).isEqualTo(alias);
+    }
+
     private static EntryHead head() {
         long time = 1_700_000_000_000L;
         MessageSlot dead = moved(

@@ -73,7 +73,9 @@ final class RedeliveryModel {
 
         boolean suspect;
         boolean dead;
-        long homeId;
+
+        /** The queues that it was dead-lettered from, the first at index 0. */
+        final List<Long> homeIds = new ArrayList<>();
 
         @Nullable
         Death first;
@@ -166,7 +168,7 @@ final class RedeliveryModel {
     }
 
     void moved(Copy copy, Queue to, Death first) {
-        copy.homeId = copy.queue.endpointId;
+        copy.homeIds.add(copy.queue.endpointId);
         copy.first = first;
         copy.dead = true;
         copy.comesTo(to, 0);
@@ -174,15 +176,17 @@ final class RedeliveryModel {
 
     /** Goes home, if that is still there; whether it did. */
     boolean retry(Copy copy, long nowMillis) {
-        for (Queue home : queues.values()) {
-            if (copy.dead
-                    && home.exists
-                    && home.endpointId == copy.homeId
-                    && home != copy.queue
-                    && hasRoom(home, copy)) {
-                copy.dead = false;
-                copy.comesTo(home, copy.ttlMillis == 0 ? 0 : nowMillis + copy.ttlMillis);
-                return true;
+        for (int i = copy.homeIds.size() - 1; i >= 0; i--) {
+            for (Queue home : queues.values()) {
+                if (home.exists && home.endpointId == copy.homeIds.get(i)) {
+                    if (home == copy.queue || !hasRoom(home, copy)) {
+                        return false;
+                    }
+                    copy.homeIds.subList(i, copy.homeIds.size()).clear();
+                    copy.dead = i > 0;
+                    copy.comesTo(home, copy.dead || copy.ttlMillis == 0 ? 0 : nowMillis + copy.ttlMillis);
+                    return true;
+                }
             }
         }
         return false;

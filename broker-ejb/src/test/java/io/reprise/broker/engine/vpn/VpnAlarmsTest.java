@@ -84,6 +84,19 @@ class VpnAlarmsTest {
     }
 
     @Test
+    void spaceReservedByAPreparedTransactionCountsAsUsed() {
+        broker.administration.changeVpn(
+                broker.administration.vpn().settings().with(VpnAttributes.MAX_SPOOL_USAGE, 1L), -1);
+        broker.createQueue("q", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 1L), "r");
+
+        broker.reserveLogRoom(990_000);
+        watch().runOnce();
+
+        assertThat(holds(AlarmCode.ENDPOINT_FILLING)).isTrue();
+        assertThat(holds(AlarmCode.VPN_SPOOL_FILLING)).isTrue();
+    }
+
+    @Test
     void aVpnWhoseQuotaFillsIsOne() {
         broker.administration.changeVpn(
                 broker.administration.vpn().settings().with(VpnAttributes.MAX_SPOOL_USAGE, 1L), -1);
