@@ -7,7 +7,7 @@ package io.reprise.broker.engine.deliver;
  * @param deletesIneligible whether messages that are not eligible for that queue are deleted
  */
 public record DeadLetterRoom(long freeBytes, long maxMessageBytes, boolean deletesIneligible) {
-    boolean admits(long sizeBytes, boolean eligible) {
+    public boolean admits(long sizeBytes, boolean eligible) {
         return (deletesIneligible && !eligible) || sizeBytes <= Math.min(freeBytes, maxMessageBytes);
     }
 

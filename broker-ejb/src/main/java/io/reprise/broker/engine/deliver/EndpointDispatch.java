@@ -190,6 +190,14 @@ public final class EndpointDispatch {
 
     /** A message's place on this endpoint: as its slot says, or as a replay has put it here. */
     public Placement placement(MessageSlot slot) {
+        Placement stored = storedPlacement(slot);
+        long expirationMillis = config().expirationMillis(stored.expirationMillis());
+        return expirationMillis == stored.expirationMillis()
+                ? stored
+                : new Placement(stored.endpointId(), stored.lane(), expirationMillis);
+    }
+
+    private Placement storedPlacement(MessageSlot slot) {
         synchronized (monitor) {
             if (!backlogs().isCopy(slot.msgId())) {
                 for (Placement placement : slot.placements()) {

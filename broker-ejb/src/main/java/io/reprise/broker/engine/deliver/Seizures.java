@@ -87,7 +87,8 @@ public final class Seizures {
     void releaseHeld(DeadLetterRoom room) {
         boolean released;
         synchronized (monitor) {
-            released = monitor.places().releaseDead(DeathReason.TTL, room, 0);
+            boolean expires = monitor.config().settings().respectTtlEnabled();
+            released = monitor.places().releaseDead(DeathReason.TTL, room, expires ? 0 : Integer.MAX_VALUE);
             if (monitor.flows().size() > 0) {
                 released |= monitor.places().releaseDead(DeathReason.REDELIVERY, room, highestDeliveryLimit());
             }

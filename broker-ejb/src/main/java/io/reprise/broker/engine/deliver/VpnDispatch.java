@@ -54,6 +54,8 @@ public final class VpnDispatch {
     /** Told of endpoints over their quota. */
     private volatile LongConsumer overflow = endpointId -> {};
 
+    private volatile LongConsumer changes = endpointId -> {};
+
     private final Traffic traffic = new Traffic();
     private final ArrivalTimes arrivalTimes;
 
@@ -155,6 +157,11 @@ public final class VpnDispatch {
         overflow = told;
     }
 
+    /** Sets the listener that the committer calls when an endpoint's backlog or settings change, or it is deleted. It must not block. */
+    public void onChange(LongConsumer listener) {
+        changes = listener;
+    }
+
     /** What was just committed brought an endpoint over its quota. */
     public void overflowed(long endpointId) {
         overflow.accept(endpointId);
@@ -165,6 +172,7 @@ public final class VpnDispatch {
         EndpointDispatch dispatch = endpoints.get(config.id());
         if (dispatch != null) {
             dispatch.feed().reconfigured(config);
+            changes.accept(config.id());
         }
     }
 
@@ -176,6 +184,7 @@ public final class VpnDispatch {
                 sentByDeleted = sentByDeleted.plus(dispatch.traffic().sent().readTotal());
             }
             arrivalTimes.forget(config.id());
+            changes.accept(config.id());
             dispatch.end(ErrorCode.ENDPOINT_DELETED, config.label() + " was deleted");
         }
     }
@@ -236,6 +245,7 @@ public final class VpnDispatch {
             EndpointDispatch dispatch = endpoints.get(endpointId);
             if (dispatch != null) {
                 dispatch.durable(figures);
+                changes.accept(endpointId);
             }
         });
     }

@@ -71,4 +71,9 @@ public record EndpointConfig(
     public static String label(EndpointKind kind, String name) {
         return (kind == EndpointKind.QUEUE ? "queue '" : "topic endpoint '") + name + "'";
     }
+
+    /** Returns when a message expires here, given the deadline that it got on arrival; 0 means never. */
+    public long expirationMillis(long storedMillis) {
+        return settings().respectTtlEnabled() ? storedMillis : 0;
+    }
 }

@@ -44,11 +44,16 @@ final class DeathOperation extends Operation {
 
     /** What has died is held; what was only to make room, or to go as an administrator wished, is as it was. */
     private void stay() {
-        if (reason == DeathReason.REDELIVERY || reason == DeathReason.TTL) {
+        if (reason == DeathReason.REDELIVERY || (reason == DeathReason.TTL && !isExpirySuspended())) {
             deadLetters.hold(seizedFrom, held, reason);
         } else {
             seizedFrom.seizures().restore(held.stream().map(MessageSlot::msgId).toList());
         }
+    }
+
+    /** The endpoint may have stopped respecting time to live since the messages were found expired. */
+    private boolean isExpirySuspended() {
+        return reason == DeathReason.TTL && !seizedFrom.config().settings().respectTtlEnabled();
     }
 
     @Override
@@ -72,7 +77,7 @@ final class DeathOperation extends Operation {
                 continue;
             }
             int deliveries = seizedFrom.attempts(slot.msgId());
-            if (deadLetters.die(ref, slot, reason, deliveries, seizedFrom.failures(), draft)) {
+            if (!isExpirySuspended() && deadLetters.die(ref, slot, reason, deliveries, seizedFrom.failures(), draft)) {
                 gone++;
             } else {
                 held.add(slot);

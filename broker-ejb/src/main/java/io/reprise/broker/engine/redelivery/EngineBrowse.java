@@ -4,6 +4,7 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.IdSearch;
 import io.reprise.broker.engine.deliver.StoredContent;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.redelivery.EndpointWalk.Step;
 import io.reprise.broker.engine.selector.Selector;
@@ -114,12 +115,14 @@ final class EngineBrowse implements Browse {
         if (slot == null || stored == null) {
             return null;
         }
+        EndpointConfig endpoint = core.directory().byId(endpointId);
+        long storedMillis = step.isCopy() ? step.expirationMillis() : slot.expirationMillis(endpointId);
         return new Browsed(
                 MessageCodec.decode(stored.content()),
                 step.msgId(),
                 new ReplicationGroupMsgId(originBits, slot.rootMsgId()),
                 slot.spooledTimeMillis(),
-                step.isCopy() ? step.expirationMillis() : slot.expirationMillis(endpointId),
+                endpoint == null ? storedMillis : endpoint.expirationMillis(storedMillis),
                 step.attempts() + 1,
                 Optional.ofNullable(slot.deadLetter()));
     }

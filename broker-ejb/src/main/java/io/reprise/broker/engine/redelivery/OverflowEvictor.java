@@ -1,18 +1,22 @@
 package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.DeadLetterRoom;
+import io.reprise.broker.engine.deliver.DispatchFigures;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.duty.Duty;
 import io.reprise.broker.engine.duty.SteadyDuty;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
-import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.engine.state.EndpointFigures;
 import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.OverflowPolicy;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -33,6 +37,13 @@ public final class OverflowEvictor implements Duty {
     private final SteadyDuty work;
     private final Set<Long> waiting = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean running = new AtomicBoolean();
+
+    /** By endpoint id, the conditions under which the dead message queue last refused every message. */
+    private final Map<Long, Conditions> refused = new ConcurrentHashMap<>();
+
+    /** Everything that decides whether an eviction can succeed. */
+    private record Conditions(
+            EndpointConfig config, EndpointFigures backlog, int inFlight, int inDoubt, DeadLetterRoom room) {}
 
     /** @param executor runs it when it is woken; may block for the database */
     public OverflowEvictor(VpnCore core, Executor executor, String name) {
@@ -72,14 +83,32 @@ public final class OverflowEvictor implements Duty {
 
     @Override
     public void runOnce() {
+        refused.keySet().removeIf(endpointId -> core.directory().byId(endpointId) == null);
         for (EndpointConfig endpoint : core.directory().all()) {
-            if (endpoint.settings().overflowPolicy() == OverflowPolicy.DISCARD_OLD) {
+            if (endpoint.settings().overflowPolicy() == OverflowPolicy.DISCARD_OLD && needsEviction(endpoint)) {
                 waiting.add(endpoint.id());
             }
         }
         if (!waiting.isEmpty() && running.compareAndSet(false, true)) {
             work();
         }
+    }
+
+    private boolean needsEviction(EndpointConfig endpoint) {
+        EndpointDispatch dispatch = core.dispatch().endpoint(endpoint.id());
+        return dispatch != null
+                && (excessBytes(dispatch) > 0 || !dispatch.canDiscard())
+                && !conditions(dispatch).equals(refused.get(endpoint.id()));
+    }
+
+    private Conditions conditions(EndpointDispatch dispatch) {
+        DispatchFigures figures = dispatch.figures();
+        return new Conditions(
+                dispatch.config(),
+                dispatch.durable(),
+                figures.inFlight(),
+                figures.inDoubt(),
+                new DeadLetters(core).room(dispatch.config()));
     }
 
     private void evictWaiting() {
@@ -92,40 +121,40 @@ public final class OverflowEvictor implements Duty {
     /** Until the endpoint is within its quota, or nothing more can go. */
     private void evict(long endpointId) {
         EndpointDispatch dispatch = core.dispatch().endpoint(endpointId);
-        long excessBytes = excessBytes(endpointId);
-        boolean goesOn = dispatch != null;
-        while (dispatch != null && goesOn && excessBytes > 0) {
-            goesOn = evict(dispatch, excessBytes);
-            excessBytes = excessBytes(endpointId);
+        if (dispatch == null) {
+            return;
         }
-        if (dispatch != null) {
-            dispatch.canDiscard(goesOn);
+        refused.remove(endpointId);
+        boolean goesOn = true;
+        while (goesOn && excessBytes(dispatch) > 0) {
+            goesOn = evictOldest(dispatch);
         }
+        dispatch.canDiscard(goesOn);
     }
 
-    private long excessBytes(long endpointId) {
-        EndpointConfig endpoint = core.directory().byId(endpointId);
-        if (endpoint == null
-                || endpoint.settings().isLastValueQueue()
-                || endpoint.settings().overflowPolicy() != OverflowPolicy.DISCARD_OLD) {
-            return 0;
-        }
-        return core.atBoundary(state -> {
-            EndpointState on = state.endpoint(endpointId);
-            return on == null
-                    ? 0
-                    : on.sizeBytes() + on.reservedBytes() - endpoint.settings().maxSpoolBytes();
-        });
+    private static long excessBytes(EndpointDispatch dispatch) {
+        EndpointSettings settings = dispatch.config().settings();
+        return settings.isLastValueQueue() || settings.overflowPolicy() != OverflowPolicy.DISCARD_OLD
+                ? 0
+                : dispatch.durable().usedBytes() - settings.maxSpoolBytes();
     }
 
     /** Whether any went. */
-    private boolean evict(EndpointDispatch dispatch, long excessBytes) {
-        List<MessageSlot> oldest = seizeOldest(dispatch, excessBytes);
-        return !oldest.isEmpty()
-                && core.offer(new DeathOperation(dispatch, oldest, DeathReason.OVERFLOW, core))
+    private boolean evictOldest(EndpointDispatch dispatch) {
+        Conditions before = conditions(dispatch);
+        List<MessageSlot> oldest = seizeOldest(dispatch, excessBytes(dispatch));
+        if (oldest.isEmpty()
+                || !(core.offer(new DeathOperation(dispatch, oldest, DeathReason.OVERFLOW, core))
                                 .await()
-                        instanceof CommitOutcome.Stored stored
-                && stored.messages() > 0;
+                        instanceof CommitOutcome.Stored stored)) {
+            return false;
+        }
+        // The room is an estimate. If it would have taken the oldest message, the next run tries again.
+        MessageSlot first = oldest.get(0);
+        if (stored.messages() == 0 && !before.room().admits(first.sizeBytes(), first.dmqEligible())) {
+            refused.put(before.config().id(), before);
+        }
+        return stored.messages() > 0;
     }
 
     /** As many as it takes. If the database is away they are given back; one that the log doesn't have is held [LOG.md L11]. */

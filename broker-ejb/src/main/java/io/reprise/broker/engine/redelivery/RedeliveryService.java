@@ -28,12 +28,15 @@ public class RedeliveryService extends Feature<Redelivery> implements Redelivery
         OverflowEvictor evictor = new OverflowEvictor(
                 core, epoch.background(), "overflow of VPN '" + core.store().vpn() + "'");
         core.dispatch().onOverflow(evictor::wake);
+        ExpirySweeper sweeper = new ExpirySweeper(core, core.clock());
+        core.dispatch().onChange(sweeper::changed);
         return List.of(
                 epoch.schedule("held dead messages", core.dispatch()::releaseHeld),
-                epoch.schedule("expiry", new ExpirySweeper(core, core.clock())),
+                epoch.schedule("expiry", sweeper),
                 epoch.schedule("overflow", evictor),
                 epoch.schedule("delayed messages", core.dispatch()::offerDue),
-                () -> core.dispatch().onOverflow(endpointId -> {}));
+                () -> core.dispatch().onOverflow(endpointId -> {}),
+                () -> core.dispatch().onChange(endpointId -> {}));
     }
 
     @Override

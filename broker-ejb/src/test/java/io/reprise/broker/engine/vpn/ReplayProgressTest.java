@@ -12,6 +12,7 @@ import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.OverflowPolicy;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.management.AlarmView;
@@ -249,6 +250,23 @@ class ReplayProgressTest {
         broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 2L);
         assertThat(stallsAfter(Duration.ofSeconds(1))).isEmpty();
         assertThat(next(session).message().properties()).containsEntry("n", 5);
+    }
+
+    @Test
+    void spaceReservedForHeldBackMessagesEvictsNoCopy() {
+        log(6, n -> numbered(n).bytes(new byte[300_000]));
+        broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 1L);
+        start(0);
+        settle();
+        broker.change("q", EndpointAttributes.OVERFLOW_POLICY, OverflowPolicy.DISCARD_OLD);
+
+        Message live = numbered(6).bytes(new byte[300_000]).build();
+        broker.vpn
+                .prepare(new BranchId(1, new byte[] {1}, new byte[] {1}), WorkUnit.publishing(live))
+                .orThrow();
+        pass(Duration.ofSeconds(1));
+
+        assertThat(next(consume("")).message().properties()).containsEntry("n", 0);
     }
 
     @Test

@@ -11,7 +11,9 @@ import io.reprise.broker.engine.redelivery.ExpirySweeper;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Times to live, of the sender and of the endpoint [spec 1.4, LOG.md L19, L20]. */
 class TimeToLiveTest {
@@ -71,6 +74,59 @@ class TimeToLiveTest {
         assertThat(nextText(session)).isEqualTo(lives == 0 ? "m" : null);
         assertThat(broker.spooled("q")).isEqualTo(lives == 0 ? 1 : 0);
         assertThat(broker.figures("q").expiredMsgs()).isEqualTo(lives == 0 ? 0 : 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void waitingMessagesStayOnceTimeToLiveIsNoLongerRespected(boolean restart) {
+        broker.createQueue(
+                "q",
+                queue().with(EndpointAttributes.MAX_TTL, 10L).with(EndpointAttributes.RESPECT_TTL_ENABLED, true),
+                "q");
+        broker.publish(message("sender's limit", Duration.ofSeconds(5)));
+        broker.publish(message("endpoint's limit", Duration.ZERO));
+        broker.duties.runAll();
+
+        broker.change("q", EndpointAttributes.RESPECT_TTL_ENABLED, false);
+        broker = restart ? broker.restarted() : broker;
+        broker.clock.advance(Duration.ofSeconds(20));
+        broker.duties.runAll();
+
+        assertThat(broker.vpn.browse(EndpointKind.QUEUE, "q", "").next())
+                .extracting(StoredMessage::expirationMillis)
+                .isEqualTo(0L);
+        assertThat(broker.drain(broker.consume("q"))).containsExactly("sender's limit", "endpoint's limit");
+    }
+
+    @Test
+    void aHeldExpiredMessageIsDeliveredOnceTimeToLiveIsNoLongerRespected() {
+        broker.createQueue("q", queue().with(EndpointAttributes.RESPECT_TTL_ENABLED, true), "q");
+        broker.change("#DEAD_MSG_QUEUE", EndpointAttributes.INGRESS_ENABLED, false);
+        broker.publish(message("m", Duration.ofSeconds(5)));
+        broker.clock.advance(Duration.ofSeconds(5));
+        broker.duties.runAll();
+        assertThat(broker.figures("q").heldMsgCount()).isEqualTo(1);
+
+        broker.change("q", EndpointAttributes.RESPECT_TTL_ENABLED, false);
+
+        assertThat(broker.drain(broker.consume("q"))).containsExactly("m");
+    }
+
+    @Test
+    void respectingTimeToLiveAgainRestoresTheDeadlinesThatWereSetOnArrival() {
+        broker.createQueue("q", queue().with(EndpointAttributes.RESPECT_TTL_ENABLED, true), "q");
+        broker.publish(message("before", Duration.ofSeconds(5)));
+        broker.change("q", EndpointAttributes.RESPECT_TTL_ENABLED, false);
+        broker.publish(message("meanwhile", Duration.ofSeconds(5)));
+        broker.clock.advance(Duration.ofSeconds(5));
+        broker.duties.runAll();
+        assertThat(broker.spooled("q")).isEqualTo(2);
+
+        broker.change("q", EndpointAttributes.RESPECT_TTL_ENABLED, true);
+        broker.duties.runAll();
+
+        assertThat(broker.spooled("q")).isEqualTo(1);
+        assertThat(broker.drain(broker.consume("q"))).containsExactly("meanwhile");
     }
 
     @Test

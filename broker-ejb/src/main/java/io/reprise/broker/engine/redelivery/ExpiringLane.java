@@ -1,0 +1,176 @@
+package io.reprise.broker.engine.redelivery;
+
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.Whereabouts;
+import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.publish.CommitOutcome;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Expires the messages of one lane of an endpoint. A sweep reads the oldest page, and further pages while it finds expired messages.
+ * Times to live within a lane differ by a factor of two at most, so a message that expires out of order is found at the latest when those
+ * before it expire. Not thread-safe.
+ */
+final class ExpiringLane {
+    private static final int PAGE = 1_000;
+    private static final long NEVER = Long.MAX_VALUE;
+
+    /** A lane that keeps changing is read this often, because a new message may expire before the known ones. */
+    private static final long RECHECK_MILLIS = 60_000;
+
+    private final VpnCore core;
+    private final EndpointDispatch dispatch;
+    private final int number;
+
+    /** Expired messages that the last sweep could not reserve, such as those in flight; at most a page. */
+    private final List<Long> unavailable = new ArrayList<>(0);
+
+    private long nextSweepMillis;
+    private long sweepIfChangedMillis;
+
+    /** Whether a sweep can become necessary without a change of the backlog, which is then checked in memory at every run. */
+    private boolean watched;
+
+    /** The expired messages up to this one are held. That is true for as long as {@link #heldVersion} is current. */
+    private long heldThroughMsgId;
+
+    private Object heldVersion;
+
+    ExpiringLane(VpnCore core, EndpointDispatch dispatch, int number) {
+        this.core = core;
+        this.dispatch = dispatch;
+        this.number = number;
+        this.heldVersion = dispatch.seizures().heldExpiredVersion();
+    }
+
+    /** What one page contained. */
+    private record Page(Map<AckRef, MessageSlot> expired, long nextExpiryMillis) {}
+
+    long endpointId() {
+        return dispatch.config().id();
+    }
+
+    int number() {
+        return number;
+    }
+
+    /** Returns from when {@link #sweepIfDue} must be called. */
+    long dueMillis() {
+        return watched ? 0 : nextSweepMillis;
+    }
+
+    /** Notes that the endpoint's backlog or settings have changed. */
+    void changed() {
+        nextSweepMillis = Math.min(nextSweepMillis, sweepIfChangedMillis);
+        checkHeld();
+    }
+
+    void sweepIfDue(long nowMillis) {
+        checkHeld();
+        if (nextSweepMillis <= nowMillis || unavailable.stream().anyMatch(this::isAvailable)) {
+            nextSweepMillis = 0; // a sweep that fails is repeated
+            nextSweepMillis = sweep(nowMillis);
+        }
+        // In this order: a message that stops being held has changed the version by then.
+        watched = !unavailable.isEmpty() || dispatch.held() > 0;
+        checkHeld();
+    }
+
+    private void checkHeld() {
+        Object version = dispatch.seizures().heldExpiredVersion();
+        if (version != heldVersion) {
+            heldVersion = version;
+            heldThroughMsgId = 0;
+            nextSweepMillis = 0;
+        }
+    }
+
+    /** A message that has left the endpoint counts as available, so that the next sweep forgets it. */
+    private boolean isAvailable(long msgId) {
+        Whereabouts where = dispatch.whereabouts(msgId);
+        return switch (where.state()) {
+            case IN_FLIGHT, IN_DOUBT, LEAVING -> false;
+            case HELD -> where.isDead();
+            default -> true;
+        };
+    }
+
+    /** Removes the expired messages at the start of the lane, and returns when the next sweep is due if nothing changes. */
+    private long sweep(long nowMillis) {
+        unavailable.clear();
+        sweepIfChangedMillis = nowMillis;
+        long nextMillis = NEVER;
+        long from = heldThroughMsgId + 1;
+        for (List<Long> msgIds = idsFrom(from); !msgIds.isEmpty(); msgIds = idsFrom(from)) {
+            if (from == heldThroughMsgId + 1) {
+                msgIds.stream()
+                        .takeWhile(dispatch.seizures()::isHeldExpired)
+                        .forEachOrdered(msgId -> heldThroughMsgId = msgId);
+            }
+            Page page = read(msgIds, nowMillis);
+            if (!remove(page.expired())) {
+                return nowMillis;
+            }
+            nextMillis = Math.min(nextMillis, page.nextExpiryMillis());
+            // A page of unreadable messages says nothing about those behind it.
+            if (page.expired().isEmpty() && page.nextExpiryMillis() != NEVER) {
+                sweepIfChangedMillis = nowMillis + RECHECK_MILLIS;
+                break;
+            }
+            from = msgIds.get(msgIds.size() - 1) + 1;
+        }
+        return unavailable.size() < PAGE ? nextMillis : nowMillis;
+    }
+
+    private List<Long> idsFrom(long from) {
+        return core.atBoundary(state -> Optional.ofNullable(state.endpoint(endpointId()))
+                .map(endpoint -> {
+                    List<Long> ids = new ArrayList<>();
+                    endpoint.forEachInLane(number, from, msgId -> ids.add(msgId) && ids.size() < PAGE);
+                    return ids;
+                })
+                .orElse(List.of()));
+    }
+
+    private Page read(List<Long> msgIds, long nowMillis) {
+        Map<AckRef, MessageSlot> expired = new LinkedHashMap<>();
+        long nextExpiryMillis = NEVER;
+        for (long msgId : msgIds) {
+            if (dispatch.seizures().isHeldExpired(msgId)) {
+                continue;
+            }
+            AckRef asLookedAt = dispatch.ref(msgId, 0);
+            MessageSlot slot = core.reader().slot(msgId);
+            long expirationMillis = slot == null ? 0 : dispatch.placement(slot).expirationMillis();
+            if (expirationMillis > nowMillis) {
+                nextExpiryMillis = Math.min(nextExpiryMillis, expirationMillis);
+            } else if (slot != null && expirationMillis != 0) {
+                expired.put(asLookedAt, slot);
+            }
+        }
+        return new Page(expired, nextExpiryMillis);
+    }
+
+    /** Messages are reserved only after the whole page was read, because a failed read would not give them back. */
+    private boolean remove(Map<AckRef, MessageSlot> expired) {
+        List<MessageSlot> seized = new ArrayList<>();
+        expired.forEach((asLookedAt, slot) -> {
+            if (dispatch.seizures().seize(asLookedAt)) {
+                seized.add(slot);
+            } else if (unavailable.size() < PAGE) {
+                unavailable.add(slot.msgId());
+            }
+        });
+        return seized.isEmpty()
+                || core.offer(new DeathOperation(dispatch, seized, DeathReason.TTL, core))
+                                .await()
+                        instanceof CommitOutcome.Stored;
+    }
+}
