@@ -95,15 +95,23 @@ final class Committer implements Runnable {
 
     @Override
     public void run() {
-        boolean goesOn = true;
-        while (goesOn) {
-            intake.awaitCallers();
-            intake.awaitWork(parked.restNanos(System.nanoTime()));
-            goesOn = !intake.isOver() && busy();
+        try {
+            boolean goesOn = true;
+            while (goesOn) {
+                intake.awaitCallers();
+                intake.awaitWork(parked.restNanos(System.nanoTime()));
+                goesOn = !intake.isOver() && busy();
+            }
+        } finally {
+            rejectWaiting();
         }
+    }
+
+    private void rejectWaiting() {
         CommitOutcome last = end == CoreEnd.FENCED
                 ? new Rejected(ErrorCode.STEPPED_DOWN, "VPN '" + store.vpn() + "' was taken over by another broker")
                 : new Rejected(ErrorCode.VPN_DOWN, "VPN '" + store.vpn() + "' is not served here now");
+        tasks.forEach(task -> task.settle(last));
         parked.abandon(last);
         intake.abandon(last);
         Operation left = intake.poll();

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.commit;
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.publish.CommitOutcome;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -40,11 +41,11 @@ public final class Intake {
      * @param promotionKib how much may wait to be promoted
      * @param marks what forces an entry when it has waited long enough
      */
-    Intake(int totalKib, int promotionKib, PresentedMarks marks, OperationTimeouts timeouts) {
+    Intake(int totalKib, int promotionKib, PresentedMarks marks, OperationTimeouts timeouts, MemoryBudget memory) {
         this.timeouts = timeouts;
-        this.promotions = new PromotionLane(promotionKib);
+        this.promotions = new PromotionLane(promotionKib, memory);
         this.marks = marks;
-        this.room = new Room(totalKib);
+        this.room = new Room(totalKib, memory);
     }
 
     /** Puts an operation in. A publish waits for room, at most {@code waitMillis}; past that it is rejected. */

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.publish.CommitOutcome;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -26,8 +27,8 @@ final class PromotionLane {
     /** From when on they may have an entry of their own; written by the committer. */
     private volatile long aloneFromNanos = System.nanoTime();
 
-    PromotionLane(int totalKib) {
-        this.room = new Room(totalKib);
+    PromotionLane(int totalKib, MemoryBudget memory) {
+        this.room = new Room(totalKib, memory);
     }
 
     /** Puts one in; without room within {@code waitMillis} it is rejected, and false told. */

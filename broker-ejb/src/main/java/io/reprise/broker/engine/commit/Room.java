@@ -1,16 +1,27 @@
 package io.reprise.broker.engine.commit;
 
+import io.reprise.broker.model.memory.MemoryAccount;
+import io.reprise.broker.model.memory.MemoryBudget;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** How much may wait in a lane of the intake, KiB. Any thread takes of it, the committer gives back; a semaphore guards it. */
 final class Room {
+    /** A lane may hold this much however much the other VPNs have queued. */
+    private static final long GUARANTEED_BYTES = 1 << 20;
+
+    private static final long BUDGET_POLL_MILLIS = 5;
+
+    private final MemoryBudget memory;
+    private final MemoryAccount account;
     private final int totalKib;
     private final Semaphore leftKib;
     private final AtomicBoolean opened = new AtomicBoolean();
 
-    Room(int totalKib) {
+    Room(int totalKib, MemoryBudget memory) {
+        this.memory = memory;
+        this.account = memory.openQueued();
         this.totalKib = totalKib;
         this.leftKib = new Semaphore(totalKib);
     }
@@ -21,7 +32,11 @@ final class Room {
 
     /** Whether any is left. */
     boolean isLeft() {
-        return leftKib.availablePermits() > 0;
+        return leftKib.availablePermits() > 0 && !isOverBudget();
+    }
+
+    private boolean isOverBudget() {
+        return memory.isQueueShareUsed() && account.heldBytes() > GUARANTEED_BYTES;
     }
 
     /**
@@ -30,7 +45,14 @@ final class Room {
      */
     boolean take(Operation operation, long waitMillis) {
         int kib = kib(operation);
-        return kib == 0 || leftKib.tryAcquire(kib) || waitMillis > 0 && await(kib, waitMillis);
+        if (kib == 0) {
+            return true;
+        }
+        boolean taken = (!isOverBudget() && leftKib.tryAcquire(kib)) || (waitMillis > 0 && await(kib, waitMillis));
+        if (taken) {
+            account.add(kib * 1024L);
+        }
+        return taken;
     }
 
     private boolean await(int kib, long waitMillis) {
@@ -39,6 +61,12 @@ final class Room {
         try {
             while (true) {
                 try {
+                    while (isOverBudget()) {
+                        if (deadlineNanos - System.nanoTime() <= 0) {
+                            return false;
+                        }
+                        Thread.sleep(BUDGET_POLL_MILLIS);
+                    }
                     return leftKib.tryAcquire(kib, deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
                 } catch (InterruptedException e) {
                     interrupted = true;
@@ -53,12 +81,15 @@ final class Room {
 
     /** An operation waits no more. */
     void giveBack(Operation operation) {
-        leftKib.release(kib(operation));
+        int kib = kib(operation);
+        leftKib.release(kib);
+        account.release(kib * 1024L);
     }
 
     /** From now on there is room for all: who waits finds the lane closed. */
     void open() {
         if (opened.compareAndSet(false, true)) {
+            account.close();
             leftKib.release(Integer.MAX_VALUE - totalKib);
         }
     }

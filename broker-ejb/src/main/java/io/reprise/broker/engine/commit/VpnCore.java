@@ -23,6 +23,7 @@ import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -72,15 +73,18 @@ public final class VpnCore {
             InstantSource clock,
             CommitCounters counters,
             CommitListener listener,
-            Function<VpnCore, SettlementSink> settlements) {
+            Function<VpnCore, SettlementSink> settlements,
+            MemoryBudget memory) {
         this.store = store;
         this.state = state;
         this.directory = directory;
         this.routing = routing;
         this.settings = settings;
         this.reader = new MessageReader(store, state.entries(), settings.cacheBytes());
+        reader.chargeTo(memory);
         PresentedMarks marks = new PresentedMarks(settings.leastMarkAge(), settings.forcedMarkAge());
-        this.intake = new Intake(settings.intakeKib(), settings.promotionKib(), marks, new OperationTimeouts(timer));
+        this.intake =
+                new Intake(settings.intakeKib(), settings.promotionKib(), marks, new OperationTimeouts(timer), memory);
         this.timer = timer;
         this.dispatch = new VpnDispatch(new DispatchContext(
                 store.vpn(),
@@ -122,6 +126,11 @@ public final class VpnCore {
     /** Ends the committer after the entry it is writing; what still waits is rejected. */
     public void close(CommitOutcome outcome) {
         intake.close(outcome);
+    }
+
+    /** Gives the caches' memory back, once the committer has ended. */
+    public void releaseMemory() {
+        reader.close();
     }
 
     public VpnStore store() {

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.configuration;
 
 import io.reprise.broker.model.definition.OnConflict;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
@@ -40,6 +41,13 @@ public final class EngineKeys {
             65_536,
             0,
             "Read cache per VPN. 0 uses a tenth of the heap, between 16 and 256 MiB.");
+    public static final Attribute<Long> MEMORY_BUDGET = number(
+            MemoryBudget.SETTING,
+            "MiB",
+            0,
+            1_048_576,
+            0,
+            "Memory for the buffers and caches of all protocols and VPNs (docs/memory.md). 0 uses a quarter of the heap.");
     public static final Attribute<Long> MAX_PUBLISHER_IDS = number(
             "reprise.engine.maxPublisherIds",
             "",

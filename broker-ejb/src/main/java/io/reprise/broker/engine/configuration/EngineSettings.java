@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.configuration;
 
+import io.reprise.broker.model.memory.MemoryBudget;
 import java.time.Duration;
 
 /**
@@ -17,6 +18,7 @@ import java.time.Duration;
  * @param snapshotFlushInterval how often retained direct messages are stored as snapshots [spec 3.1]
  * @param replayLogWait how long a publish waits for room in the replay log [spec 2.1]
  * @param maxPublisherIds how many publisher ids each VPN keeps; 0 keeps all
+ * @param memoryBytes the memory budget of the broker; 0 derives it from the heap
  */
 public record EngineSettings(
         String node,
@@ -30,7 +32,8 @@ public record EngineSettings(
         Duration forcedMarkAge,
         Duration replayLogWait,
         Duration snapshotFlushInterval,
-        long maxPublisherIds) {
+        long maxPublisherIds,
+        long memoryBytes) {
     private static final long MIB = 1 << 20;
 
     /** What holds unless somebody says otherwise. */
@@ -52,7 +55,18 @@ public record EngineSettings(
                 configuration.millis(EngineKeys.FORCED_MARK_AGE),
                 configuration.millis(EngineKeys.REPLAY_LOG_WAIT),
                 configuration.millis(EngineKeys.SNAPSHOT_FLUSH_INTERVAL),
-                configuration.number(EngineKeys.MAX_PUBLISHER_IDS));
+                configuration.number(EngineKeys.MAX_PUBLISHER_IDS),
+                configuration.number(EngineKeys.MEMORY_BUDGET) * MIB);
+    }
+
+    /** Returns a budget in which the configured cache and intake of one VPN fit, unless the budget is configured too. */
+    public MemoryBudget newMemoryBudget() {
+        MemoryBudget budget = new MemoryBudget(memoryBytes);
+        budget.allowFor(cacheBytes);
+        if (intakeKib > EngineKeys.INTAKE_SIZE.defaultValue()) {
+            budget.allowFor(intakeKib * 1024L);
+        }
+        return budget;
     }
 
     private static long cacheBytes(long configuredMib) {

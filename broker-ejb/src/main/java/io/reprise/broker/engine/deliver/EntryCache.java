@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class EntryCache {
     private final long maxBytes;
     private final Map<Long, LoadedEntry> entries = new LinkedHashMap<>(256, 0.75f, true);
+    private final CacheCharge charge = new CacheCharge(this::sizeBytes, this::shrinkTo);
     private long bytes;
 
     /**
@@ -31,11 +32,28 @@ final class EntryCache {
         return entries.get(commitNo);
     }
 
-    synchronized void put(long commitNo, LoadedEntry entry) {
+    CacheCharge charge() {
+        return charge;
+    }
+
+    private synchronized long sizeBytes() {
+        return bytes;
+    }
+
+    void put(long commitNo, LoadedEntry entry) {
+        add(commitNo, entry);
+        charge.grown();
+    }
+
+    private synchronized void add(long commitNo, LoadedEntry entry) {
         LoadedEntry before = entries.put(commitNo, entry);
         bytes += entry.weightBytes() - (before == null ? 0 : before.weightBytes());
+        shrinkTo(maxBytes);
+    }
+
+    private synchronized void shrinkTo(long limitBytes) {
         Iterator<LoadedEntry> eldest = entries.values().iterator();
-        while (bytes > maxBytes && entries.size() > (maxBytes > 0 ? 1 : 0)) {
+        while (bytes > limitBytes && entries.size() > (limitBytes > 0 ? 1 : 0)) {
             bytes -= eldest.next().weightBytes();
             eldest.remove();
         }

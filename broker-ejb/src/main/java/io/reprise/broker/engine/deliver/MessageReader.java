@@ -10,6 +10,7 @@ import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.Arrays;
 import java.util.List;
@@ -39,6 +40,18 @@ public final class MessageReader {
         this.index = index;
         this.cache = new EntryCache(cacheBytes - cacheBytes / 4);
         this.uploads = new UploadBlocks(store, cacheBytes / 4);
+    }
+
+    /** Charges the caches to a budget, until {@link #close}. Call it before the first read. */
+    public void chargeTo(MemoryBudget budget) {
+        cache.charge().open(budget);
+        uploads.charge().open(budget);
+    }
+
+    /** Ends the charge. The reader remains usable. */
+    public void close() {
+        cache.charge().close();
+        uploads.charge().close();
     }
 
     /** Returns a message's slot if that needs no database access. */

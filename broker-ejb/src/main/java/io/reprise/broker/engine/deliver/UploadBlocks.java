@@ -28,6 +28,8 @@ final class UploadBlocks {
     private final Cache<Key, byte[]> cache;
     private final OneLoad<Key, byte @Nullable []> loads = new OneLoad<>();
 
+    private final CacheCharge charge = new CacheCharge(this::sizeBytes, this::shrinkTo);
+
     private record Key(UploadRef upload, int blockNo) {}
 
     /**
@@ -63,6 +65,22 @@ final class UploadBlocks {
         return result;
     }
 
+    CacheCharge charge() {
+        return charge;
+    }
+
+    private long sizeBytes() {
+        return cache.policy().eviction().orElseThrow().weightedSize().orElseThrow();
+    }
+
+    private void shrinkTo(long limitBytes) {
+        cache.invalidateAll(cache.policy()
+                .eviction()
+                .orElseThrow()
+                .coldestWeighted(Math.max(0, sizeBytes() - limitBytes))
+                .keySet());
+    }
+
     /** Counts a read, and returns whether this block and the previous one are used too little to be read whole. */
     private boolean isSparse(Key key) {
         if (reads.get(key, first -> new AtomicLong()).incrementAndGet() > SINGLE_READS
@@ -82,6 +100,7 @@ final class UploadBlocks {
         byte[] block = store.readUpload(key.upload(), key.blockNo() * BLOCK_BYTES, BLOCK_BYTES);
         if (block != null) {
             cache.put(key, block);
+            charge.grown();
         }
         return block;
     }

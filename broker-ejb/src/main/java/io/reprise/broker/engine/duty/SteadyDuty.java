@@ -25,7 +25,7 @@ public final class SteadyDuty implements Runnable {
             lastFault = "";
         } catch (StoreUnavailableException | FencedException | BrokerException e) {
             report(System.Logger.Level.WARNING, e);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             report(System.Logger.Level.ERROR, e);
         }
     }
@@ -35,7 +35,7 @@ public final class SteadyDuty implements Runnable {
         return lastFault;
     }
 
-    private void report(System.Logger.Level level, RuntimeException e) {
+    private void report(System.Logger.Level level, Throwable e) {
         String fault = e.getClass().getName() + ": " + e.getMessage();
         if (!fault.equals(lastFault)) {
             lastFault = fault;

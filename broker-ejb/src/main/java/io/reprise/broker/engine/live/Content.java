@@ -5,6 +5,7 @@ import io.reprise.broker.engine.deliver.StoredContent;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.SubjectPosition;
+import io.reprise.broker.model.memory.SharedBytes;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
 import java.util.Arrays;
@@ -15,6 +16,12 @@ import org.jspecify.annotations.Nullable;
  * its own monitor, which may be held while the database is read: others then want the same.
  */
 final class Content {
+    /** An estimate of the heap that a message needs beyond its bytes, and of that for each property. */
+    private static final int OVERHEAD_BYTES = 400;
+
+    private static final int PROPERTY_BYTES = 100;
+
+    private final SharedBytes charge;
     private final boolean guaranteed;
     private final SubjectPosition position;
     private final long takenInMillis;
@@ -41,6 +48,13 @@ final class Content {
         this.sizeBytes = sizeBytes;
         this.encoded = encoded;
         this.message = message;
+        int properties = message == null ? 0 : message.properties().size();
+        this.charge = new SharedBytes((long) sizeBytes + OVERHEAD_BYTES + (long) properties * PROPERTY_BYTES);
+    }
+
+    /** What it costs while a subscriber holds it. */
+    SharedBytes charge() {
+        return charge;
     }
 
     /**

@@ -77,6 +77,10 @@ final class DelayedMessages {
         }
     }
 
+    synchronized long directBytes() {
+        return directBytes;
+    }
+
     synchronized void end() {
         ended = true;
         stored.clear();

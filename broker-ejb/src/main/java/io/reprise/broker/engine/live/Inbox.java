@@ -82,6 +82,10 @@ final class Inbox {
         return taken;
     }
 
+    synchronized long sizeBytes() {
+        return directBytes + bodyBytes;
+    }
+
     synchronized boolean isEmpty() {
         return waiting.isEmpty();
     }

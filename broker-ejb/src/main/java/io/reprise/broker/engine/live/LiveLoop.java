@@ -24,6 +24,8 @@ final class LiveLoop {
     private final Inbox inbox;
     private final Consumer<Heard> handler;
     private final Runnable afterwards;
+    private final Runnable relieve;
+    private final Consumer<Error> failed;
     private final SerialWork woken;
     private final ReentrantLock lock = new ReentrantLock();
 
@@ -31,10 +33,26 @@ final class LiveLoop {
     private List<Heard> taken = List.of();
 
     private int next;
+
+    /** After an error, a subscriber may have missed a message, and must get no later one. */
+    private boolean broken;
+
     private List<Subscriber> toSignal = new ArrayList<>();
 
-    /** @param afterwards is run when some were handled */
-    LiveLoop(Inbox inbox, Executor executor, Consumer<Heard> handler, Runnable afterwards) {
+    /**
+     * @param afterwards is run when some were handled
+     * @param relieve is run after that, without the lock
+     * @param failed is told of the first error, under the lock
+     */
+    LiveLoop(
+            Inbox inbox,
+            Executor executor,
+            Consumer<Heard> handler,
+            Runnable afterwards,
+            Runnable relieve,
+            Consumer<Error> failed) {
+        this.relieve = relieve;
+        this.failed = failed;
         this.inbox = inbox;
         this.handler = handler;
         this.afterwards = afterwards;
@@ -66,6 +84,9 @@ final class LiveLoop {
             handle(Integer.MAX_VALUE);
             handle(Integer.MAX_VALUE);
             answer = question.get();
+        } catch (Error e) {
+            fail(e);
+            throw e;
         } finally {
             signalled = takeSignals();
             lock.unlock();
@@ -75,6 +96,27 @@ final class LiveLoop {
     }
 
     private void run() {
+        try {
+            runBatch();
+            relieve.run();
+        } catch (Error e) {
+            fail(e);
+        }
+    }
+
+    private void fail(Error error) {
+        lock.lock();
+        try {
+            if (!broken) {
+                broken = true;
+                failed.accept(error);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void runBatch() {
         List<Subscriber> signalled;
         boolean isMore;
         lock.lock();
@@ -119,9 +161,13 @@ final class LiveLoop {
 
     private void handle(Heard heard) {
         try {
-            handler.accept(heard);
+            if (!broken || heard instanceof Heard.Task) {
+                handler.accept(heard);
+            }
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.ERROR, "the live event loop failed to process an event", e);
+        } catch (Error e) {
+            fail(e);
         } finally {
             if (heard instanceof Heard.Entry entry) {
                 inbox.done(entry);

@@ -3,8 +3,10 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.engine.deliver.DispatchTimer;
 import io.reprise.broker.engine.deliver.MessageReader;
 import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.memory.MemoryBudget;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -17,6 +19,8 @@ import java.util.function.Supplier;
  * @param timer ends the intervals of conflation
  * @param clock ages snapshots and history
  * @param settings of the VPN, as they are at the moment; cheap
+ * @param memory the budget that its buffers are charged to
+ * @param failed is told of an error in the loop, after which the VPN must be recovered
  */
 public record LiveParts(
         String vpn,
@@ -25,4 +29,6 @@ public record LiveParts(
         Executor executor,
         DispatchTimer timer,
         InstantSource clock,
-        Supplier<VpnSettings> settings) {}
+        Supplier<VpnSettings> settings,
+        MemoryBudget memory,
+        Consumer<Error> failed) {}

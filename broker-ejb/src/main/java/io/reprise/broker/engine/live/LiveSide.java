@@ -54,6 +54,7 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
     private final LiveState state;
     private final LiveReading reading;
     private final DelayedMessages delayed;
+    private final LiveCharge charge;
     private final StreamHost host = new Host();
     private volatile LiveFigures figures = LiveFigures.NOTHING;
     private volatile @Nullable String endReason;
@@ -68,8 +69,15 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
         this.inbox = new Inbox(bounds, counters);
         this.reading = new LiveReading(parts, counters, limits);
         this.state = new LiveState(counters, limits, parts.clock(), this::signal);
-        this.loop = new LiveLoop(inbox, parts.executor(), state::hear, this::measure);
+        this.loop = new LiveLoop(
+                inbox, parts.executor(), state::hear, this::measure, parts.memory()::relieve, this::failed);
         this.delayed = new DelayedMessages(parts, this::handDelayed);
+        this.charge = new LiveCharge(parts.memory(), state, () -> inbox.sizeBytes() + delayed.directBytes(), loop);
+    }
+
+    private void failed(Error error) {
+        parts.failed().accept(error);
+        state.end("the live event loop failed: " + error);
     }
 
     private void signal(Subscriber stream) {
@@ -78,6 +86,7 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
 
     private void measure() {
         figures = LiveFigures.of(state);
+        charge.update();
     }
 
     // ---- what the log tells ----
@@ -186,7 +195,7 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
                     request.filters(),
                     "one subject without wildcards");
         }
-        LiveStream stream = new LiveStream(request, ready, host, client);
+        LiveStream stream = new LiveStream(request, ready, host, client, parts.memory());
         loop.put(() -> state.join(stream));
         return stream;
     }
@@ -228,10 +237,12 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
 
     private void hand(Message direct) {
         long now = parts.clock().millis();
-        if (direct.deliveryTimeMillis() <= now) {
+        if (direct.retained() && charge.hasTooManyUnwritten()) {
+            counters.intakeDiscards.increment();
+        } else if (direct.deliveryTimeMillis() <= now) {
             inbox.direct(direct, now);
             loop.wake();
-        } else if (delayed.add(direct, now)) {
+        } else if (!parts.memory().isQueueShareUsed() && delayed.add(direct, now)) {
             delayed.releaseDue();
         } else {
             counters.intakeDiscards.increment();
@@ -270,6 +281,7 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
             delayed.end();
             loop.ask(() -> {
                 state.end(reason);
+                charge.close();
                 return true;
             });
         }
@@ -418,6 +430,6 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
      */
     public Tap openTap(Runnable ready, ClientTally client, Consumer<TopicFilter> check) {
         requireServed();
-        return new Tap(loop, state, host, ready, client, check);
+        return new Tap(loop, state, host, ready, client, check, parts.memory());
     }
 }

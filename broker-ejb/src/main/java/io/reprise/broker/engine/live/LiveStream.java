@@ -8,6 +8,9 @@ import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.memory.MemoryHolder;
+import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * A live subscription: filled by the loop, emptied by its subscriber's thread, which does the reading. Thread-safe: guarded by its own
  * monitor, which is never held while something is read or anybody is called.
  */
-final class LiveStream extends Subscriber implements LiveSubscription, Revocable {
+final class LiveStream extends Subscriber implements LiveSubscription, Revocable, MemoryHolder {
 
     private static final System.Logger LOG = SafeLogger.of(LiveStream.class);
 
@@ -33,6 +36,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
     private final Runnable ready;
     private final StreamHost host;
     private final ClientTally client;
+    private final BufferCharge charge;
     private final StreamBuffer buffer;
     private final boolean isConflated;
 
@@ -43,12 +47,13 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
     private boolean hasNothing = true;
     private boolean isIntervalRunning;
 
-    LiveStream(LiveRequest request, Runnable ready, StreamHost host, ClientTally client) {
+    LiveStream(LiveRequest request, Runnable ready, StreamHost host, ClientTally client, MemoryBudget memory) {
         this.request = request;
         this.ready = ready;
         this.host = host;
         this.client = client;
-        this.buffer = new StreamBuffer(request.bufferMessages(), request.bufferBytes());
+        this.charge = new BufferCharge(memory.open(MemoryUse.LIVE, this));
+        this.buffer = new StreamBuffer(request.bufferMessages(), request.bufferBytes(), charge);
         this.isConflated = !request.conflation().isZero();
         client.subscribed();
     }
@@ -79,8 +84,20 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
 
     /** What it gets first; whether it is to be {@link #signal}led. */
     synchronized boolean begin(Beginning chosen) {
-        beginning = chosen;
+        if (state != State.OVER) {
+            replaceBeginning(chosen);
+        }
         return state == State.ALIVE && hasSomething();
+    }
+
+    private void replaceBeginning(@Nullable Beginning replacement) {
+        if (beginning != null) {
+            charge.remove(beginning);
+        }
+        beginning = replacement;
+        if (replacement != null) {
+            charge.add(replacement);
+        }
     }
 
     @Override
@@ -116,6 +133,18 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         }
     }
 
+    @Override
+    public synchronized int dropDirect() {
+        int dropped = buffer.dropDirect();
+        lost(dropped);
+        return dropped;
+    }
+
+    @Override
+    public void shed(String reason) {
+        breakOff("did not keep up: " + reason);
+    }
+
     /** The interval is over. */
     void release() {
         boolean isReady;
@@ -137,7 +166,15 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         state = State.ENDED;
         endReason = reason;
         buffer.release();
+        closeChargeIfDrained();
         return true;
+    }
+
+    /** A subscriber need not close a stream that has ended. */
+    private void closeChargeIfDrained() {
+        if (state == State.ENDED && isEnded()) {
+            charge.close();
+        }
     }
 
     @Override
@@ -190,6 +227,10 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         } catch (BrokenStreamException e) {
             LOG.log(e.level(), "closing live subscriber '" + request.clientName() + "'", e);
             breakOff(String.valueOf(e.getMessage()));
+        } catch (Error e) {
+            // The message that was being read is gone from the buffer.
+            breakOff("a message could not be read");
+            throw e;
         }
         return null;
     }
@@ -198,6 +239,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
     private synchronized @Nullable Object take() {
         Object taken = state == State.OVER ? null : takeNext();
         hasNothing = taken == null;
+        closeChargeIfDrained();
         return taken;
     }
 
@@ -208,6 +250,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         }
         int size = first.messages().size();
         if (next < size) {
+            charge.initialTaken();
             return first.messages().get(next++);
         }
         if (next == size) {
@@ -218,7 +261,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         }
         if (next == size + 1) {
             next++;
-            beginning = new Beginning(List.of(), null, 0);
+            replaceBeginning(new Beginning(List.of(), null, 0));
             next = 2;
             return new LiveEvent.Begun(first.covers());
         }
@@ -263,8 +306,9 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
     private void over() {
         client.unsubscribed();
         state = State.OVER;
-        beginning = null;
+        replaceBeginning(null);
         buffer.clear();
+        charge.close();
     }
 
     @Override

@@ -35,6 +35,7 @@ final class SnapshotMemory {
     private long count;
     private long inMemory;
     private long bytes;
+    private long unwrittenBytes;
 
     long count() {
         return count;
@@ -43,6 +44,11 @@ final class SnapshotMemory {
     /** Of contents in memory. */
     long bytes() {
         return bytes;
+    }
+
+    /** Of the contents in memory that are not on disk yet. */
+    long unwrittenBytes() {
+        return unwrittenBytes;
     }
 
     /** Subjects with a snapshot whose topics come after {@code afterTopic}, in the order of topics, at most so many. */
@@ -90,6 +96,7 @@ final class SnapshotMemory {
             subject.content = content;
             inMemory++;
             bytes += content.sizeBytes();
+            unwrittenBytes += msgId == 0 ? content.sizeBytes() : 0;
         }
         if (msgId != 0) {
             ids.put(msgId, subject);
@@ -100,6 +107,7 @@ final class SnapshotMemory {
 
     /** The content of its snapshot is on disk now. */
     void stored(Subject subject, Content content, long msgId, LiveLimits limits) {
+        unwrittenBytes -= subject.snapshotMsgId == 0 ? content.sizeBytes() : 0;
         content.storedAs(msgId);
         subject.snapshotMsgId = msgId;
         ids.put(msgId, subject);
@@ -149,6 +157,17 @@ final class SnapshotMemory {
         }
     }
 
+    /** Drops half of the contents that can be read back. It passes those that {@link #bound} skipped while they were unwritten. */
+    void dropOlderHalf() {
+        long targetBytes = (bytes + unwrittenBytes) / 2;
+        for (Subject next = oldest; next != null && bytes > targetBytes; next = next.newerSnapshot) {
+            Content content = next.content;
+            if (content != null && next.snapshotMsgId != 0) {
+                leave(next, content);
+            }
+        }
+    }
+
     private boolean isOver(LiveLimits limits) {
         return inMemory > limits.maxSnapshots() || bytes > limits.maxSnapshotBytes();
     }
@@ -157,6 +176,7 @@ final class SnapshotMemory {
         subject.content = null;
         inMemory--;
         bytes -= content.sizeBytes();
+        unwrittenBytes -= subject.snapshotMsgId == 0 ? content.sizeBytes() : 0;
     }
 
     private void link(Subject subject) {

@@ -1,10 +1,14 @@
 package io.reprise.broker.engine.live;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,12 +22,14 @@ final class StreamBuffer {
     private final Deque<Update> guaranteed = new ArrayDeque<>(2);
     private final Deque<Update> direct = new ArrayDeque<>(2);
     private final Map<String, Update> conflated = new LinkedHashMap<>(2);
+    private final BufferCharge charge;
     private int messages;
     private long bytes;
     private long discarded;
     private boolean everDiscarded;
 
-    StreamBuffer(int maxMessages, long maxBytes) {
+    StreamBuffer(int maxMessages, long maxBytes, BufferCharge charge) {
+        this.charge = charge;
         this.maxMessages = maxMessages;
         this.maxBytes = maxBytes;
     }
@@ -35,7 +41,7 @@ final class StreamBuffer {
         }
         if (update.isGuaranteed() || fits(update)) {
             (update.isGuaranteed() ? guaranteed : direct).add(update);
-            count(update, 1);
+            added(update);
         }
         return true;
     }
@@ -44,14 +50,14 @@ final class StreamBuffer {
     boolean conflate(Update update) {
         Update before = conflated.remove(update.topic());
         if (before != null) {
-            count(before, -1);
+            removed(before, false);
         }
         if (!makeRoom(update)) {
             return false;
         }
         if (update.isGuaranteed() || fits(update)) {
             conflated.put(update.topic(), update);
-            count(update, 1);
+            added(update);
         }
         return true;
     }
@@ -74,7 +80,7 @@ final class StreamBuffer {
         boolean takesDirect = first == null || (other != null && other.order() < first.order());
         Update taken = takesDirect ? direct.poll() : guaranteed.poll();
         if (taken != null) {
-            count(taken, -1);
+            removed(taken, true);
         }
         return taken;
     }
@@ -104,12 +110,24 @@ final class StreamBuffer {
                 || direct.stream().anyMatch(update -> update.topic().equals(topic));
     }
 
+    /** Drops all direct messages, and returns their number. */
+    int dropDirect() {
+        List<Update> dropped = new ArrayList<>(direct);
+        direct.clear();
+        conflated.values().removeIf(update -> !update.isGuaranteed() && dropped.add(update));
+        dropped.forEach(update -> removed(update, false));
+        discarded += dropped.size();
+        everDiscarded |= !dropped.isEmpty();
+        return dropped.size();
+    }
+
     void clear() {
+        Stream.of(guaranteed, direct, conflated.values())
+                .flatMap(Collection::stream)
+                .forEach(update -> removed(update, false));
         guaranteed.clear();
         direct.clear();
         conflated.clear();
-        messages = 0;
-        bytes = 0;
     }
 
     /** False if there is none, and the message is one that may not be lost; a direct one is lost then. */
@@ -124,7 +142,7 @@ final class StreamBuffer {
             if (oldest == null) {
                 return true;
             }
-            count(oldest, -1);
+            removed(oldest, false);
         }
         return true;
     }
@@ -150,8 +168,15 @@ final class StreamBuffer {
         return null;
     }
 
-    private void count(Update update, int sign) {
-        messages += sign;
-        bytes += (long) sign * update.sizeBytes();
+    private void added(Update update) {
+        messages++;
+        bytes += update.sizeBytes();
+        charge.add(update);
+    }
+
+    private void removed(Update update, boolean taken) {
+        messages--;
+        bytes -= update.sizeBytes();
+        charge.remove(update, taken);
     }
 }

@@ -7,20 +7,26 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveTap;
+import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.memory.MemoryHolder;
+import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.model.topic.FilterSet;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Filled by the live loop and emptied by its consumer. Its monitor guards the buffer, and is never held during reads or callbacks. */
-public final class Tap extends Subscriber implements LiveTap, Revocable {
+public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryHolder {
     private static final int MAX_MESSAGES = 20_000;
     private static final long MAX_BYTES = 16_000_000;
 
@@ -30,7 +36,11 @@ public final class Tap extends Subscriber implements LiveTap, Revocable {
     private final Runnable ready;
     private final ClientTally client;
     private final Consumer<TopicFilter> check;
-    private final Deque<Update> buffer = new ArrayDeque<>(2);
+    private final BufferCharge charge;
+    private Deque<Update> buffer = new ArrayDeque<>(2);
+
+    /** The snapshots of the cursors that are not finished. */
+    private final Set<Beginning> charged = Collections.newSetFromMap(new IdentityHashMap<>(1));
 
     /** Used only by the consumer. */
     private final Deque<Cursor> unread = new ArrayDeque<>(1);
@@ -52,13 +62,15 @@ public final class Tap extends Subscriber implements LiveTap, Revocable {
             StreamHost host,
             Runnable ready,
             ClientTally client,
-            Consumer<TopicFilter> check) {
+            Consumer<TopicFilter> check,
+            MemoryBudget memory) {
         this.loop = loop;
         this.state = state;
         this.host = host;
         this.ready = ready;
         this.client = client;
         this.check = check;
+        this.charge = new BufferCharge(memory.open(MemoryUse.LIVE, this));
         client.subscribed();
     }
 
@@ -79,8 +91,22 @@ public final class Tap extends Subscriber implements LiveTap, Revocable {
         Cursor cursor = new Cursor(beginning, orderAtChange);
         if (!cursor.isFinished()) {
             unread.add(cursor);
+            charge(beginning);
         }
         return cursor;
+    }
+
+    private synchronized void charge(Beginning snapshots) {
+        if (!isOver() && charged.add(snapshots)) {
+            charge.add(snapshots);
+        }
+    }
+
+    private synchronized void advanced(Beginning snapshots, boolean finished) {
+        charge.initialTaken();
+        if (finished && charged.remove(snapshots)) {
+            charge.remove(snapshots);
+        }
     }
 
     private synchronized void setFilters(List<TopicFilter> both, @Nullable FilterSet selection) {
@@ -109,13 +135,53 @@ public final class Tap extends Subscriber implements LiveTap, Revocable {
         }
         boolean wasEmpty = buffer.isEmpty();
         while (!buffer.isEmpty() && (buffer.size() >= MAX_MESSAGES || bytes + update.sizeBytes() > MAX_BYTES)) {
-            bytes -= buffer.remove().sizeBytes();
+            removeOldest(false);
             countDropped();
         }
         buffer.add(update);
+        charge.add(update);
         bytes += update.sizeBytes();
         lastOrder = update.order();
         return wasEmpty ? Taken.SIGNAL : Taken.QUIETLY;
+    }
+
+    private Update removeOldest(boolean taken) {
+        Update oldest = buffer.remove();
+        bytes -= oldest.sizeBytes();
+        charge.remove(oldest, taken);
+        return oldest;
+    }
+
+    private int clearBuffer() {
+        int cleared = buffer.size();
+        while (!buffer.isEmpty()) {
+            removeOldest(false);
+        }
+        buffer = new ArrayDeque<>(2);
+        return cleared;
+    }
+
+    private void releaseMemory() {
+        clearBuffer();
+        charged.forEach(charge::remove);
+        charged.clear();
+        charge.close();
+    }
+
+    /** A tap delivers at most once, so all its messages may be lost. */
+    @Override
+    public synchronized int dropDirect() {
+        int dropped = clearBuffer();
+        host.lost(dropped);
+        client.directDiscarded(dropped);
+        return dropped;
+    }
+
+    @Override
+    public void shed(String reason) {
+        if (end(ErrorCode.BACK_PRESSURE, "did not keep up: " + reason)) {
+            signal();
+        }
     }
 
     private void countDropped() {
@@ -148,8 +214,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable {
         if (next == null || next.order() > throughOrder) {
             return null;
         }
-        bytes -= next.sizeBytes();
-        return buffer.remove();
+        return removeOldest(true);
     }
 
     private synchronized void requireAlive() {
@@ -168,6 +233,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable {
             return false;
         }
         end = new BrokerException(code, reason);
+        releaseMemory();
         return true;
     }
 
@@ -195,7 +261,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable {
                 return;
             }
             closed = true;
-            buffer.clear();
+            releaseMemory();
         }
         client.unsubscribed();
         loop.put(() -> state.leave(this));
@@ -203,11 +269,13 @@ public final class Tap extends Subscriber implements LiveTap, Revocable {
 
     private final class Cursor implements Snapshots {
         private final Deque<Beginning.Snapshot> remaining;
+        private final Beginning beginning;
         private final long throughMsgId;
         private final long order;
 
         Cursor(Beginning beginning, long order) {
             this.throughMsgId = beginning.covers();
+            this.beginning = beginning;
             this.order = order;
             this.remaining = beginning.messages().stream()
                     .map(Beginning.Snapshot.class::cast)
@@ -239,12 +307,15 @@ public final class Tap extends Subscriber implements LiveTap, Revocable {
                 return null;
             } catch (BrokenStreamException e) {
                 throw new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, String.valueOf(e.getMessage()), e);
+            } finally {
+                advanced(beginning, isFinished());
             }
         }
 
         @Override
         public void discard() {
             remaining.clear();
+            advanced(beginning, true);
         }
     }
 }

@@ -16,6 +16,8 @@ import io.reprise.broker.model.management.Events;
 import io.reprise.broker.model.management.NodeView;
 import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.management.VpnStatistics;
+import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.vpn.ThreadFailures;
 import io.reprise.broker.model.wire.WireRegistry;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -76,6 +78,11 @@ public final class EngineMetrics {
                 "reprise_endpoints_omitted",
                 "Durable endpoints beyond the limit of per-endpoint series.",
                 EndpointSeries::omitted);
+    }
+
+    /** Registers the metrics of the memory budget and of failed threads. */
+    public void memoryFrom(MemoryBudget budget, ThreadFailures failures) {
+        new MemoryMetrics(registry, budget).register(failures);
     }
 
     /** Registers how much InnoDB has still to purge; asked at each scrape. */

@@ -35,6 +35,7 @@ import io.reprise.broker.model.management.PushBoard;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnView;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.HealthCheck;
@@ -42,6 +43,7 @@ import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.vpn.Redelivery;
 import io.reprise.broker.model.vpn.Replay;
 import io.reprise.broker.model.vpn.Routing;
+import io.reprise.broker.model.vpn.ThreadFailures;
 import io.reprise.broker.model.vpn.VpnEndListeners;
 import io.reprise.broker.model.vpn.VpnName;
 import io.reprise.broker.model.wire.WireRegistry;
@@ -111,6 +113,9 @@ public final class EngineBroker implements Broker {
         this.history = new HistoryWatch(() -> connected().historyListLength(), vpns::names, alarms, clock);
         this.definitions = new EngineDefinitions(new KnownVpns(), parts.clock());
         shared.put(FeatureHost.class, features);
+        shared.put(MemoryBudget.class, parts.memory());
+        shared.put(ThreadFailures.class, parts.failures());
+        metrics.memoryFrom(parts.memory(), parts.failures());
         shared.put(Events.class, events);
         shared.put(Alarms.class, alarms);
         shared.put(VpnDefinitions.Source.class, (VpnDefinitions.Source)
@@ -302,7 +307,9 @@ public final class EngineBroker implements Broker {
 
     private void later(Runnable step, long delayMillis) {
         try {
-            parts.threads().duties().schedule(step, delayMillis, TimeUnit.MILLISECONDS);
+            parts.threads()
+                    .duties()
+                    .schedule(() -> parts.failures().require("The start-up", step), delayMillis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             LOG.log(System.Logger.Level.WARNING, "not connecting: the server is stopping", e);
         }
@@ -474,6 +481,7 @@ public final class EngineBroker implements Broker {
         for (VpnLife life : vpns.lives()) {
             checks.add(life.health(AlarmWatch.STALLED));
         }
+        parts.failures().check().ifPresent(checks::add);
         checks.addAll(reported.values());
         return checks;
     }

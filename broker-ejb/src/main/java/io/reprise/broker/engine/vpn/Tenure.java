@@ -5,6 +5,7 @@ import io.reprise.broker.engine.commit.CommitListener;
 import io.reprise.broker.engine.commit.CoreEnd;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.configuration.EngineSettings;
+import io.reprise.broker.engine.deliver.DispatchTimer;
 import io.reprise.broker.engine.duty.Checkpointer;
 import io.reprise.broker.engine.duty.Compactor;
 import io.reprise.broker.engine.duty.Duty;
@@ -32,7 +33,9 @@ import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.engine.vpn.EngineThreads.Repetition;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.vpn.ThreadFailures;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
@@ -67,11 +70,14 @@ final class Tenure implements VpnEpoch {
     private final SteadyDuty ownershipWatch;
     private final FeatureHost features;
     private final Map<Class<?>, Object> featureState;
+    private final ThreadFailures failures;
+    private final String label;
     private final AccessWatch access = new AccessWatch();
     private final long foldedEntries;
     private final long recoveredCommitNo;
     private volatile Repetition ownershipChecks = () -> {};
     private volatile boolean over;
+    private volatile boolean failed;
 
     private Tenure(
             VpnStore store,
@@ -85,6 +91,9 @@ final class Tenure implements VpnEpoch {
         this.recoveredCommitNo = recovered.state().lastCommitNo();
         this.threads = parts.threads();
         this.settings = parts.settings();
+        this.failures = parts.failures();
+        this.label = "A thread of VPN '" + store.vpn() + "'";
+        DispatchTimer timer = (millis, task) -> parts.threads().timer().after(millis, () -> runOrRecover(task));
         this.clock = new ConfirmedClock(parts.clock(), System::nanoTime, store::databaseMillis);
 
         EndpointDirectory directory = new EndpointDirectory();
@@ -99,11 +108,12 @@ final class Tenure implements VpnEpoch {
                 routing,
                 settings,
                 threads.wakeUps(),
-                threads.timer(),
+                timer,
                 clock,
                 counters,
                 listener,
-                Settlements::new);
+                Settlements::new,
+                parts.memory());
         // First in the log: interrupted deliveries are counted before they are presented again.
         Settlements.countUnsettled(core);
         Publishing publishing = new Publishing(core, recovered.state());
@@ -112,9 +122,11 @@ final class Tenure implements VpnEpoch {
                 core.reader(),
                 publishing.liveStore(threads.duties()),
                 threads.wakeUps(),
-                threads.timer(),
+                timer,
                 clock,
-                () -> directory.vpn().settings()));
+                () -> directory.vpn().settings(),
+                parts.memory(),
+                this::recoverFrom));
         this.ownershipWatch =
                 steady("ownership watch", new OwnershipWatch(store, this::ownershipLost, core.dispatch()::resume));
         this.features = parts.features();
@@ -137,9 +149,18 @@ final class Tenure implements VpnEpoch {
             EngineSettings settings,
             InstantSource clock,
             FeatureHost features,
-            Semaphore standbyLook) {
+            Semaphore standbyLook,
+            MemoryBudget memory,
+            ThreadFailures failures) {
         EngineParts(EngineThreads threads, EngineSettings settings, InstantSource clock, FeatureHost features) {
-            this(threads, settings, clock, features, new Semaphore(1));
+            this(
+                    threads,
+                    settings,
+                    clock,
+                    features,
+                    new Semaphore(1),
+                    settings.newMemoryBudget(),
+                    new ThreadFailures());
         }
     }
 
@@ -162,20 +183,7 @@ final class Tenure implements VpnEpoch {
         }
 
         state(TemporaryEndpoints.class).deleteLeftOver();
-        Thread committer = threads.committers().newThread(() -> {
-            CoreEnd end = CoreEnd.REBUILD;
-            try {
-                end = core.run();
-            } finally {
-                over = true;
-                ownershipChecks.close();
-                features.epochEnded(this);
-                live.end("VPN '" + store.vpn() + "' is not served here now");
-                duties.forEach(duty -> duty.cancel(false));
-                store.close();
-                ended.accept(end);
-            }
-        });
+        Thread committer = threads.committers().newThread(() -> commitUntilEnd(ended));
         committer.setName("reprise-committer-" + store.vpn());
 
         every(settings.checkpointInterval(), "checkpoint", new Checkpointer(core, durableTailFrom));
@@ -195,7 +203,56 @@ final class Tenure implements VpnEpoch {
         ownershipChecks =
                 threads.ownership().start(checkInterval(store, settings).toMillis(), ownershipWatch);
         features.epochStarted(this);
-        committer.start();
+        try {
+            committer.start();
+        } catch (RuntimeException | Error noThread) {
+            end(ended, CoreEnd.REBUILD);
+            throw noThread;
+        }
+    }
+
+    private void commitUntilEnd(Consumer<CoreEnd> ended) {
+        try {
+            CoreEnd how = CoreEnd.REBUILD;
+            try {
+                how = core.run();
+            } catch (RuntimeException | Error e) {
+                recoverFrom(e);
+            }
+            end(ended, failed ? CoreEnd.REBUILD : how);
+        } catch (Error noMemory) {
+            failures.lost(label, noMemory);
+        }
+    }
+
+    /** Each step runs even if an earlier one fails. */
+    private void end(Consumer<CoreEnd> ended, CoreEnd how) {
+        over = true;
+        failures.require(label, ownershipChecks::close);
+        failures.require(label, () -> features.epochEnded(this));
+        failures.require(label, () -> live.end("VPN '" + store.vpn() + "' is not served here now"));
+        failures.require(label, () -> duties.forEach(duty -> duty.cancel(false)));
+        failures.require(label, core::releaseMemory);
+        failures.require(label, store::close);
+        failures.require(label, () -> ended.accept(how));
+    }
+
+    /** Work that an {@code Error} interrupts may leave any state half changed, so the VPN is recovered from its log. */
+    private void recoverFrom(Throwable error) {
+        failed = true;
+        failures.restart(
+                label,
+                error,
+                () -> core.close(new CommitOutcome.Rejected(
+                        ErrorCode.VPN_DOWN, "VPN '" + store.vpn() + "' is recovering from an internal error")));
+    }
+
+    private void runOrRecover(Runnable work) {
+        try {
+            work.run();
+        } catch (Error e) {
+            recoverFrom(e);
+        }
     }
 
     /** Keeps the owner's lock during recovery. Otherwise two brokers could keep taking a large VPN from each other. */
@@ -210,7 +267,7 @@ final class Tenure implements VpnEpoch {
     }
 
     private SteadyDuty steady(String name, Duty duty) {
-        return new SteadyDuty(name + " of VPN '" + store.vpn() + "'", duty);
+        return new SteadyDuty(name + " of VPN '" + store.vpn() + "'", () -> runOrRecover(duty::runOnce));
     }
 
     private void every(Duration interval, String name, Duty duty) {

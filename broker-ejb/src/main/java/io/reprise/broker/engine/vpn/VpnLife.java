@@ -365,6 +365,13 @@ final class VpnLife implements LocalVpn {
             openNow();
         } catch (RuntimeException e) {
             failedToOpen(e);
+        } catch (Error e) {
+            parts.failures().restart("Opening a VPN", e, () -> {
+                if (tenureOrNull() == null) {
+                    triedInVain(new IllegalStateException(e));
+                    openSoon(RETRY_MILLIS);
+                }
+            });
         } finally {
             if (looks) {
                 parts.standbyLook().release();

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ReplayLogSettings;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
@@ -32,7 +33,8 @@ class ParkedPublishesTest {
             1_024,
             64,
             new PresentedMarks(Duration.ZERO, Duration.ofSeconds(1)),
-            new OperationTimeouts((delay, task) -> {}));
+            new OperationTimeouts((delay, task) -> {}),
+            new MemoryBudget(0));
     private final List<Long> told = new ArrayList<>();
     private final CommitListener listener = new CommitListener() {
         @Override

@@ -46,6 +46,7 @@ class ConfigurationTest {
                 entry("reprise.engine.ownerSilence", "4"),
                 entry("reprise.engine.answerTimeout", "9000"),
                 entry("reprise.engine.maxPublisherIds", "77"),
+                entry("reprise.engine.memoryBudget", "48"),
                 entry("reprise.engine.idleTransaction", "6")));
 
         assertThat(EngineSettings.from(configuration, "n"))
@@ -61,7 +62,8 @@ class ConfigurationTest {
                         Duration.ofMillis(9),
                         Duration.ofMillis(300),
                         Duration.ofMillis(400),
-                        77));
+                        77,
+                        48 << 20));
         assertThat(DatabaseOptions.from(configuration))
                 .isEqualTo(new DatabaseOptions(
                         Duration.ZERO, Duration.ofSeconds(4), Duration.ofSeconds(9), Duration.ofSeconds(6)));

@@ -24,6 +24,7 @@ import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
@@ -56,6 +57,8 @@ final class LiveWorld implements LiveStore {
     final HandRun executor = new HandRun();
     final InMemoryVpnStore store = InMemoryVpnStore.create("v", clock);
     final VpnState state = new VpnState();
+    final MemoryBudget memory = new MemoryBudget(0);
+    final List<Error> errors = new CopyOnWriteArrayList<>();
     final MessageReader reader = new MessageReader(store, state.entries(), 0);
     final List<Message> promoted = new CopyOnWriteArrayList<>();
     VpnSettings settings = VpnSettings.DEFAULTS;
@@ -96,7 +99,8 @@ final class LiveWorld implements LiveStore {
     }
 
     LiveSide side(Executor runs, Inbox.Bounds bounds) {
-        return new LiveSide(new LiveParts("v", reader, this, runs, clock, clock, () -> settings), bounds);
+        return new LiveSide(
+                new LiveParts("v", reader, this, runs, clock, clock, () -> settings, memory, errors::add), bounds);
     }
 
     <T> void set(Attribute<T> attribute, T value) {

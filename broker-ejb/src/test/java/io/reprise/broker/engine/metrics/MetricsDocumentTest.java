@@ -13,7 +13,9 @@ import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.management.Events;
 import io.reprise.broker.model.management.PushFigures;
 import io.reprise.broker.model.management.VpnStatistics;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.replay.ReplayLogStatus;
+import io.reprise.broker.model.vpn.ThreadFailures;
 import io.reprise.broker.model.wire.WireRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -43,6 +45,7 @@ class MetricsDocumentTest {
                 "default",
                 new EndpointSeries(List.of(new EndpointSeries.Sample(EndpointKind.QUEUE, "q", 0, 0, 0, 0, 0)), 0)));
         metrics.storageFrom(each -> each.accept("default", new StorageFigures(0, 0, 0)));
+        metrics.memoryFrom(new MemoryBudget(0), new ThreadFailures());
         metrics.databaseHistory(() -> 7);
         metrics.clusterFrom(List::of);
         metrics.listenersFrom(new WireRegistry());

@@ -12,6 +12,7 @@ public final class TestSettings {
     private int promotionKib = defaults.promotionKib();
     private long cacheBytes = defaults.cacheBytes();
     private long maxPublisherIds = defaults.maxPublisherIds();
+    private long memoryBytes = defaults.memoryBytes();
     private Duration checkpointInterval = defaults.checkpointInterval();
     private Duration dutyInterval = defaults.dutyInterval();
     private Duration replayLogWait = defaults.replayLogWait();
@@ -78,6 +79,11 @@ public final class TestSettings {
         return this;
     }
 
+    public TestSettings withMemoryBytes(long value) {
+        memoryBytes = value;
+        return this;
+    }
+
     public EngineSettings build() {
         return new EngineSettings(
                 node,
@@ -91,6 +97,7 @@ public final class TestSettings {
                 forcedMarkAge,
                 replayLogWait,
                 snapshotFlushInterval,
-                maxPublisherIds);
+                maxPublisherIds,
+                memoryBytes);
     }
 }

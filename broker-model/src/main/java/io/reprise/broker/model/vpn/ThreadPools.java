@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
@@ -44,6 +45,16 @@ public final class ThreadPools implements AutoCloseable {
             protected void afterExecute(Runnable task, @Nullable Throwable unused) {
                 logFailure((Future<?>) task);
             }
+
+            @Override
+            public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long delay, long period, TimeUnit unit) {
+                return super.scheduleAtFixedRate(surviving(task), delay, period, unit);
+            }
+
+            @Override
+            public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long delay, long period, TimeUnit unit) {
+                return super.scheduleWithFixedDelay(surviving(task), delay, period, unit);
+            }
         };
         pool.setRemoveOnCancelPolicy(true);
         pool.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -61,6 +72,17 @@ public final class ThreadPools implements AutoCloseable {
                 0, Integer.MAX_VALUE, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), work -> newThread(name, work));
         pools.add(pool);
         return orElse(pool, orElse(start(name + "-reserve", WORKERS), Runnable::run));
+    }
+
+    /** An executor never repeats a periodic task that has thrown. */
+    private static Runnable surviving(Runnable periodic) {
+        return () -> {
+            try {
+                periodic.run();
+            } catch (RuntimeException | Error e) {
+                ThreadFailures.log("A periodic task", " failed and will run again", e);
+            }
+        };
     }
 
     private static Executor orElse(Executor preferred, Executor fallback) {

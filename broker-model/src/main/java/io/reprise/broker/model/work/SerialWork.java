@@ -82,10 +82,15 @@ public final class SerialWork {
         try {
             executor.execute(this::run);
         } catch (RejectedExecutionException stopping) {
-            synchronized (this) {
-                state = State.IDLE;
-            }
+            becomeIdle();
             refused.run();
+        } catch (Error noThread) {
+            becomeIdle();
+            throw noThread;
         }
+    }
+
+    private synchronized void becomeIdle() {
+        state = State.IDLE;
     }
 }

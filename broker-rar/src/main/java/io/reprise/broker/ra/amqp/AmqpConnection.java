@@ -47,7 +47,8 @@ final class AmqpConnection {
         vpn = wire.opened(containerId);
         nodes = new Nodes(wire.context(), client, vpn, containerId);
         publisher = vpn.openPublisher(wire.context().blocking());
-        consumers = vpn.openRemoteConnection(wire.context().blocking());
+        consumers =
+                vpn.openRemoteConnection(wire.outbound().whenRoom(wire.context().blocking()));
         commits = new Commits(wire, transport.reader());
     }
 

@@ -18,6 +18,7 @@ final class BrowserLink extends OutgoingLink {
     private static final long POLL_MILLIS = 250;
 
     private final Source source;
+    private final Runnable fetchLater = () -> wire.execute(this::fetch);
     private @Nullable Browse browse;
     private int wanted;
     private boolean drainWanted;
@@ -61,7 +62,7 @@ final class BrowserLink extends OutgoingLink {
     }
 
     private void fetch() {
-        if (fetching || !isActive()) {
+        if (fetching || !isActive() || !wire.outbound().hasRoom(fetchLater)) {
             return;
         }
         if (poll != null) {

@@ -86,7 +86,7 @@ final class ConsumerLink extends OutgoingLink implements DeliveryHandler {
             Encoded message = encode(delivery, delivery.token());
             int cancelled = isCongested() ? revoke() : 0;
             wire.execute(() -> send(message, cancelled));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             onEnd(new FlowEnd(ErrorCode.INTERNAL_ERROR, "Message " + delivery.msgId() + " cannot be encoded: " + e));
             throw e;
         }

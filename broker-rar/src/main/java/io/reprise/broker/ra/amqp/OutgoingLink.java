@@ -68,6 +68,7 @@ abstract class OutgoingLink extends AmqpLink<Sender> {
         ProtonBuffer payload =
                 AmqpEncoder.encode(message, wire.context().clock().millis());
         queuedBytes.addAndGet(payload.getReadableBytes());
+        wire.outbound().add(payload.getReadableBytes());
         return new Encoded(token, payload, payload.getReadableBytes());
     }
 
@@ -79,17 +80,20 @@ abstract class OutgoingLink extends AmqpLink<Sender> {
     /** Sends a requested message, after which {@code cancelled} further requests were revoked. */
     final void send(Encoded message, int cancelled) {
         if (!isActive()) {
+            release(message);
             return;
         }
         requested -= 1 + cancelled;
         UnsignedLong limit = proton.getRemoteMaxMessageSize();
         if (limit != null && limit.longValue() > 0 && message.sizeBytes() > limit.longValue()) {
+            release(message);
             fail(AmqpErrors.of(
                     ErrorCode.MESSAGE_TOO_BIG,
                     "The next message has " + message.sizeBytes() + " bytes; the link allows " + limit));
         } else {
             queue.add(message);
             resume();
+            wire.outbound().relieve();
         }
     }
 
@@ -162,14 +166,19 @@ abstract class OutgoingLink extends AmqpLink<Sender> {
     }
 
     private void dequeue() {
-        queuedBytes.addAndGet(-queue.remove().sizeBytes());
+        release(queue.remove());
+    }
+
+    private void release(Encoded message) {
+        queuedBytes.addAndGet(-message.sizeBytes());
+        wire.outbound().release(message.sizeBytes());
     }
 
     private void chargeBudget(long bytes) {
         if (bytes != reservedBytes) {
-            wire.release(reservedBytes);
+            wire.releaseUnread(reservedBytes);
             reservedBytes = bytes;
-            if (bytes > 0 && !wire.reserve(bytes)) {
+            if (bytes > 0 && !wire.reserveUnread(bytes)) {
                 wire.disconnectOverBudget();
             }
         }
@@ -178,6 +187,7 @@ abstract class OutgoingLink extends AmqpLink<Sender> {
     @Override
     void stop() {
         super.stop();
+        queue.forEach(this::release);
         queue.clear();
         chargeBudget(0);
     }

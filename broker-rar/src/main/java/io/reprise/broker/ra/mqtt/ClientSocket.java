@@ -3,6 +3,7 @@ package io.reprise.broker.ra.mqtt;
 import io.netty.handler.codec.mqtt.MqttConnAckMessage;
 import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttPublishMessage;
+import io.reprise.broker.model.memory.MemoryAccount;
 import io.reprise.broker.model.wire.CloseReason;
 import io.reprise.broker.ra.wire.WireConnection;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ final class ClientSocket {
 
     private final WireConnection wire;
     private final Runnable writable;
+    private final Runnable wakeLater;
     private final Consumer<MqttException> closer;
 
     // Guarded by this.
@@ -40,6 +42,7 @@ final class ClientSocket {
     ClientSocket(WireConnection wire, Runnable writable, Consumer<MqttException> closer) {
         this.wire = wire;
         this.writable = writable;
+        this.wakeLater = () -> wire.execute(writable);
         this.closer = closer;
     }
 
@@ -57,6 +60,16 @@ final class ClientSocket {
 
     synchronized boolean isWritable() {
         return queuedBytes < MAX_QUEUED_BYTES && wire.isOpen() && wire.channel().isWritable();
+    }
+
+    /** The account for packets and messages on their way to the client. {@link #send} takes over the charge of its packet. */
+    MemoryAccount memory() {
+        return wire.outbound();
+    }
+
+    /** Whether the memory budget allows another message to be fetched. If not, the session is woken later. */
+    boolean mayFetch() {
+        return memory().hasRoom(wakeLater);
     }
 
     /** Closes the connection after the packets already sent. */
@@ -122,6 +135,7 @@ final class ClientSocket {
             scheduled = false;
         }
         wire.release(released);
+        memory().release(written);
         if (wire.isOpen() && !packets.isEmpty()) {
             write(packets);
         }

@@ -17,7 +17,7 @@ final class MqttException extends RuntimeException {
     }
 
     /** Translates any failure. An unexpected one is logged, and its text is not shown to the client. */
-    static MqttException of(RuntimeException failure) {
+    static MqttException of(Throwable failure) {
         if (failure instanceof MqttException own) {
             return own;
         }

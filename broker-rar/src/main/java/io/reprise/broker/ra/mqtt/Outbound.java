@@ -79,8 +79,12 @@ final class Outbound {
 
     /** Returns whether anything was sent or skipped. */
     boolean step() {
-        boolean live = transmitter.isWritable() && interrupted.isEmpty() && sendLive();
-        boolean other = transmitter.hasRoom() && (resendRetained() || sendQueued() || (!live && sendNextRetained()));
+        boolean fetches = transmitter.isWritable() && context.client().socket().mayFetch();
+        boolean live = fetches && interrupted.isEmpty() && sendLive();
+        boolean other = transmitter.hasRoom()
+                && (interrupted.isEmpty()
+                        ? sendQueued() || (fetches && !live && sendNextRetained())
+                        : fetches && resendRetained());
         sources.request(transmitter.hasRoom());
         return live || other;
     }

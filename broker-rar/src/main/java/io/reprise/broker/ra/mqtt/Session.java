@@ -201,7 +201,7 @@ final class Session implements Executor {
         for (int i = 0; more && i < TASKS_PER_TURN; i++) {
             try {
                 more = step();
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 fail(e);
             }
         }
@@ -248,7 +248,7 @@ final class Session implements Executor {
         }
     }
 
-    private void fail(RuntimeException failure) {
+    private void fail(Throwable failure) {
         MqttException cause = MqttException.of(failure);
         if (connected != null) {
             connected.close(cause);

@@ -13,6 +13,7 @@ import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveTap;
+import io.reprise.broker.model.memory.MemoryAccount;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.wire.CloseReason;
@@ -50,6 +51,10 @@ final class Sources {
             return source.filter.equals(OWN);
         }
 
+        int sizeBytes() {
+            return delivery.message().sizeBytes();
+        }
+
         Taken withoutContent() {
             return new Taken(source, delivery.withoutContent());
         }
@@ -85,7 +90,7 @@ final class Sources {
         }
         Client client = context.client();
         if (connection == null) {
-            connection = client.vpn().openRemoteConnection(context.executor());
+            connection = client.vpn().openRemoteConnection(memory().whenRoom(context.executor()));
         }
         Flow flow = context.wire()
                 .broker()
@@ -99,6 +104,10 @@ final class Sources {
         }
     }
 
+    private MemoryAccount memory() {
+        return context.client().socket().memory();
+    }
+
     /** Stops a shared subscription. Its flow stays until the client has acknowledged what it was sent [MQTT-3.10.4-3]. */
     void retire(String filter) {
         Source source = bound.remove(filter);
@@ -108,6 +117,7 @@ final class Sources {
             List<Taken> unsent =
                     taken.stream().filter(each -> each.source().equals(source)).toList();
             taken.removeAll(unsent);
+            unsent.forEach(each -> memory().release(each.sizeBytes()));
             unsent.forEach(Taken::release);
             retired.add(source);
         }
@@ -153,6 +163,7 @@ final class Sources {
             Taken next = all.next();
             if (isDue.test(next)) {
                 all.remove();
+                memory().release(next.sizeBytes());
                 next.source().holding = false;
                 return next;
             }
@@ -236,6 +247,7 @@ final class Sources {
             Taken next = new Taken(this, delivery);
             if (active) {
                 taken.add(next);
+                memory().add(next.sizeBytes());
             } else {
                 next.release();
             }

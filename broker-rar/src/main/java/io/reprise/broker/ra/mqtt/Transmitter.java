@@ -229,6 +229,7 @@ final class Transmitter {
     private void write(MqttMessage packet, int packetBytes, boolean awaitsCommit) {
         InOrder.Slot slot = packets.reserve();
         waitingBytes += packetBytes;
+        client.socket().memory().add(packetBytes);
         Runnable ready = () -> slot.complete(() -> {
             waitingBytes -= packetBytes;
             client.socket().send(packet, packetBytes);

@@ -1,12 +1,15 @@
 package io.reprise.broker.ra.wire;
 
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
- * Bounds the memory that connections hold. When it runs out, the connection that holds the most is closed, so one client
- * cannot starve the others. Thread-safe.
+ * The listeners' own limit within the broker's memory budget. When it runs out, the connection that has held the most for the longest
+ * is closed, so one client cannot starve the others. Thread-safe.
  */
 final class BufferBudget {
     private final long limitBytes;
@@ -17,24 +20,25 @@ final class BufferBudget {
         this.limitBytes = limitBytes;
     }
 
-    /** Returns false, and reserves nothing, if there is no room and the caller would be the largest holder. */
+    /** Returns false, and reserves nothing, if there is no room and the caller is the slowest or exceeds the limit alone. */
     boolean reserve(WireConnection connection, long bytes) {
-        WireConnection largest;
+        List<WireConnection> shed = new ArrayList<>(0);
+        boolean reserved = true;
         synchronized (this) {
             add(connection, bytes);
-            if (totalBytes <= limitBytes) {
-                return true;
+            while (reserved && totalBytes > limitBytes) {
+                WireConnection slowest = held.getOrDefault(connection, 0L) > limitBytes
+                        ? connection
+                        : Collections.max(held.keySet(), Comparator.comparingDouble(WireConnection::slowness));
+                reserved = !slowest.equals(connection);
+                release(slowest, reserved ? Long.MAX_VALUE : bytes);
+                if (reserved) {
+                    shed.add(slowest);
+                }
             }
-            largest = Collections.max(held.entrySet(), Map.Entry.comparingByValue())
-                    .getKey();
-            if (largest.equals(connection)) {
-                release(connection, bytes);
-                return false;
-            }
-            release(largest, Long.MAX_VALUE);
         }
-        largest.execute(largest::disconnectOverBudget);
-        return true;
+        shed.forEach(slowest -> slowest.execute(slowest::disconnectOverBudget));
+        return reserved;
     }
 
     /** Releases at most what the connection holds. */

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
+import io.reprise.broker.model.memory.MemoryAccount;
 import io.reprise.broker.model.wire.CloseReason;
 import io.reprise.broker.model.wire.Traffic;
 import java.time.Duration;
@@ -15,6 +16,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts a connection's bytes, and disconnects a peer that does not log in, falls silent or stops reading. */
 final class SocketWatch extends ChannelDuplexHandler {
+    /** Smaller writes are charged together, once they have filled the channel up to its high-water mark. */
+    private static final int SMALL_WRITE_BYTES = 16 * 1024;
+
+    private static final int WRITE_OVERHEAD_BYTES = 128;
+    private static final int SLICE_BYTES = 128 * 1024;
+
     private final WireConnection connection;
     private final WireSettings settings;
     private @Nullable Future<?> loginTimer;
@@ -24,6 +31,7 @@ final class SocketWatch extends ChannelDuplexHandler {
     private long anonymousBytes;
     private long writtenBytes;
     private long stalledBytes;
+    private long smallWritesBytes;
 
     SocketWatch(WireConnection connection, WireSettings settings) {
         this.connection = connection;
@@ -74,7 +82,23 @@ final class SocketWatch extends ChannelDuplexHandler {
         int bytes = ((ByteBuf) data).readableBytes();
         writtenBytes += bytes;
         connection.count(Traffic::sentBytes, bytes);
-        context.write(data, promise);
+        if (bytes < SMALL_WRITE_BYTES && context.channel().isWritable()) {
+            context.write(data, promise);
+        } else {
+            writeCharged(context, (ByteBuf) data, promise);
+        }
+    }
+
+    /** A large packet is written in slices, so that a client that is reading it does not look stalled. */
+    private void writeCharged(ChannelHandlerContext context, ByteBuf data, ChannelPromise promise) {
+        MemoryAccount account = connection.outbound();
+        long chargedBytes = (long) data.readableBytes() + WRITE_OVERHEAD_BYTES;
+        account.add(chargedBytes);
+        while (data.readableBytes() > SLICE_BYTES) {
+            context.write(data.readRetainedSlice(SLICE_BYTES)).addListener(done -> account.progressed(SLICE_BYTES));
+        }
+        context.write(data, promise.unvoid()).addListener(done -> account.release(chargedBytes));
+        account.relieve();
     }
 
     void resetIdleTime() {
@@ -104,7 +128,11 @@ final class SocketWatch extends ChannelDuplexHandler {
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         cancel(stallTimer);
         chargeStalled(0);
+        connection.outbound().release(smallWritesBytes);
+        smallWritesBytes = 0;
         if (!context.channel().isWritable()) {
+            smallWritesBytes = context.channel().config().getWriteBufferHighWaterMark();
+            connection.outbound().add(smallWritesBytes);
             watchStall(Duration.ZERO);
         }
         context.fireChannelWritabilityChanged();
@@ -131,9 +159,9 @@ final class SocketWatch extends ChannelDuplexHandler {
     }
 
     private void chargeStalled(long bytes) {
-        connection.release(stalledBytes);
+        connection.releaseUnread(stalledBytes);
         stalledBytes = bytes;
-        if (bytes > 0 && !connection.reserve(bytes)) {
+        if (bytes > 0 && !connection.reserveUnread(bytes)) {
             connection.disconnectOverBudget();
         }
     }

@@ -12,6 +12,8 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.NetUtil;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.memory.MemoryAccount;
+import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.wire.CloseReason;
 import io.reprise.broker.model.wire.ConnectionView;
@@ -45,6 +47,8 @@ public final class WireConnection {
     private final WireContext context;
     private final String address;
     private final SocketWatch watch;
+    private final MemoryAccount inbound;
+    private final MemoryAccount outbound;
     private final BlockingCalls calls = new BlockingCalls(this::execute, this::callsChanged);
     private final Traffic traffic = new Traffic();
     private final Traffic protocolTraffic;
@@ -64,6 +68,8 @@ public final class WireConnection {
         address = NetUtil.toAddressString(((InetSocketAddress) channel.remoteAddress()).getAddress());
         protocolTraffic = context.registry().traffic(listener.protocol());
         watch = new SocketWatch(this, context.settings());
+        inbound = context.memory().open(MemoryUse.INBOUND, this::shed);
+        outbound = context.memory().open(MemoryUse.OUTBOUND, this::shed);
     }
 
     void start(WireProtocol protocol) {
@@ -89,7 +95,7 @@ public final class WireConnection {
             channel.eventLoop().execute(() -> {
                 try {
                     task.run();
-                } catch (RuntimeException e) {
+                } catch (RuntimeException | Error e) {
                     fail(e);
                 }
             });
@@ -200,18 +206,53 @@ public final class WireConnection {
         }
     }
 
-    /** Takes bytes from the broker-wide buffer budget until {@link #release} or the close. On false, the caller must disconnect. */
+    /** Charges received bytes until {@link #release} or the close. On false, the caller must disconnect. */
     public boolean reserve(long bytes) {
-        return !unregistered && context.budget().reserve(this, bytes);
+        inbound.add(bytes);
+        inbound.relieve();
+        return reserveUnread(bytes);
     }
 
     public void release(long bytes) {
+        inbound.release(bytes);
+        releaseUnread(bytes);
+    }
+
+    /** Counts bytes of the {@link #outbound} account towards the listeners' limit too. On false, the caller must disconnect. */
+    public boolean reserveUnread(long bytes) {
+        return !unregistered && context.budget().reserve(this, bytes);
+    }
+
+    public void releaseUnread(long bytes) {
         context.budget().release(this, bytes);
     }
 
+    /** The account for data on its way to the client. Any thread. */
+    public MemoryAccount outbound() {
+        return outbound;
+    }
+
+    double slowness() {
+        return inbound.slowness() + outbound.slowness();
+    }
+
+    /** Any thread. On the event loop, the connection is closed when this returns. */
     public void disconnectOverBudget() {
-        disconnect(
-                CloseReason.LIMIT_EXCEEDED, WireKeys.BUFFER_SIZE + " is used up, and this connection holds the most");
+        String reason = WireKeys.BUFFER_SIZE + " is used up, and this connection is the slowest";
+        (outbound.slowness() > inbound.slowness() ? outbound : inbound).shed(reason);
+        disconnect(CloseReason.LIMIT_EXCEEDED, reason);
+    }
+
+    /** A client that is not reading would not get the reason, and its unsent data must be freed now. */
+    private void shed(String reason) {
+        inbound.close();
+        outbound.close();
+        execute(() -> {
+            disconnect(CloseReason.LIMIT_EXCEEDED, reason);
+            if (!channel.isWritable()) {
+                channel.close();
+            }
+        });
     }
 
     public void messageReceived() {
@@ -312,7 +353,9 @@ public final class WireConnection {
         @Override
         public void handlerRemoved(ChannelHandlerContext ignored) {
             unregistered = true;
-            release(Long.MAX_VALUE);
+            releaseUnread(Long.MAX_VALUE);
+            inbound.close();
+            outbound.close();
             context.registry().connectionClosed(id, listener.protocol(), closeReason());
             callsChanged();
         }

@@ -5,8 +5,10 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.ThreadFailures;
 import io.reprise.broker.model.wire.WireRegistry;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -21,6 +23,7 @@ public final class WireContext {
     private final WireThreads threads;
     private final WireRegistry registry;
     private final BufferBudget budget;
+    private final MemoryBudget memory;
     private final Logins logins;
 
     WireContext(Broker broker, WireSettings settings, WireHost host) {
@@ -29,8 +32,10 @@ public final class WireContext {
         this.host = host;
         registry = broker.shared(WireRegistry.class, WireRegistry::new);
         budget = new BufferBudget(settings.bufferBytes());
+        memory = MemoryBudget.of(broker);
+        memory.allowFor(settings.bufferBytes());
         logins = new Logins(broker, settings.anonymousUsername(), host.suspended());
-        threads = WireThreads.start(host.threads());
+        threads = WireThreads.start(host.threads(), ThreadFailures.of(broker));
     }
 
     public Broker broker() {
@@ -95,6 +100,10 @@ public final class WireContext {
 
     BufferBudget budget() {
         return budget;
+    }
+
+    MemoryBudget memory() {
+        return memory;
     }
 
     Logins logins() {

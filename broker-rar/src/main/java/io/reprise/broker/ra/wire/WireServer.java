@@ -116,8 +116,9 @@ public final class WireServer implements AutoCloseable {
             context.logins().recheck(connections);
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.WARNING, "The periodic check of the listeners failed", e);
+        } finally {
+            scheduleCheck();
         }
-        scheduleCheck();
     }
 
     private synchronized void retryListeners() {

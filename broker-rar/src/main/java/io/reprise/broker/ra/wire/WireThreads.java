@@ -3,28 +3,42 @@ package io.reprise.broker.ra.wire;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
+import io.reprise.broker.model.vpn.ThreadFailures;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The listeners' threads, whose number does not depend on the connections. All start at once, because the server's
  * thread factory may stop before the adapter does. Logins have their own pool, so a slow realm delays nothing else.
  */
-record WireThreads(EventLoopGroup loops, ExecutorService workers, ExecutorService logins) {
+record WireThreads(EventLoopGroup loops, ExecutorService workers, ExecutorService logins, AtomicBoolean stopping) {
     static final long STOP_SECONDS = 10;
     private static final int WORKERS = 16;
     private static final int LOGINS = 4;
 
-    static WireThreads start(ThreadFactory factory) {
+    static WireThreads start(ThreadFactory factory, ThreadFailures failures) {
+        AtomicBoolean stopping = new AtomicBoolean();
+        // Netty survives a failed task, but never replaces an event loop that has ended.
+        ThreadFactory watched = loop -> factory.newThread(() -> {
+            try {
+                loop.run();
+            } finally {
+                if (!stopping.get()) {
+                    failures.lost("An event loop of the listeners", null);
+                }
+            }
+        });
         int loopCount = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
         EventLoopGroup loops =
-                new MultiThreadIoEventLoopGroup(loopCount, named(factory, "io"), NioIoHandler.newFactory());
+                new MultiThreadIoEventLoopGroup(loopCount, named(watched, "io"), NioIoHandler.newFactory());
         loops.forEach(loop -> loop.execute(() -> {}));
-        return new WireThreads(loops, pool(WORKERS, named(factory, "worker")), pool(LOGINS, named(factory, "login")));
+        return new WireThreads(
+                loops, pool(WORKERS, named(factory, "worker")), pool(LOGINS, named(factory, "login")), stopping);
     }
 
     /** The queue needs no bound of its own: a connection submits one task at a time. */
@@ -48,6 +62,7 @@ record WireThreads(EventLoopGroup loops, ExecutorService workers, ExecutorServic
     }
 
     void stop() {
+        stopping.set(true);
         logins.shutdownNow();
         workers.shutdown();
         try {

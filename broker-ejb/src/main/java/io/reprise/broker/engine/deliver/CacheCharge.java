@@ -1,0 +1,51 @@
+package io.reprise.broker.engine.deliver;
+
+import io.reprise.broker.model.memory.MemoryAccount;
+import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.memory.MemoryUse;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Charges a read cache to the memory budget, which can shrink it. Thread-safe. */
+final class CacheCharge {
+    private final LongSupplier sizeBytes;
+    private final LongConsumer shrinkTo;
+    private volatile @Nullable MemoryAccount account;
+
+    CacheCharge(LongSupplier sizeBytes, LongConsumer shrinkTo) {
+        this.sizeBytes = sizeBytes;
+        this.shrinkTo = shrinkTo;
+    }
+
+    void open(MemoryBudget budget) {
+        account = budget.open(MemoryUse.CACHE, reason -> {
+            shrinkTo.accept(sizeBytes.getAsLong() / 2);
+            update();
+        });
+    }
+
+    /** The cache has grown. Only caches are shrunk here, so the caller may hold any lock but that of a cache. */
+    void grown() {
+        MemoryAccount open = update();
+        if (open != null) {
+            open.shrinkCaches();
+        }
+    }
+
+    private @Nullable MemoryAccount update() {
+        MemoryAccount open = account;
+        if (open != null) {
+            open.set(sizeBytes.getAsLong());
+        }
+        return open;
+    }
+
+    void close() {
+        MemoryAccount open = account;
+        if (open != null) {
+            open.close();
+            shrinkTo.accept(0);
+        }
+    }
+}

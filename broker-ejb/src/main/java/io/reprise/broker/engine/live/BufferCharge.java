@@ -1,0 +1,72 @@
+package io.reprise.broker.engine.live;
+
+import io.reprise.broker.engine.live.Beginning.Chosen;
+import io.reprise.broker.model.memory.MemoryAccount;
+
+/** Charges what waits for one subscriber to the memory budget. Subscribers share a message's content. Guarded by its subscriber. */
+final class BufferCharge {
+    /** The references to contents are charged in blocks, so that a subscriber that keeps up changes no broker-wide counter for them. */
+    private static final int BLOCK_MESSAGES = 128;
+
+    private static final int BLOCK_BYTES = 8 * BLOCK_MESSAGES;
+    private static final int CHOSEN_BYTES = 64;
+
+    private final MemoryAccount account;
+    private int updates;
+    private long initialMessages;
+
+    BufferCharge(MemoryAccount account) {
+        this.account = account;
+    }
+
+    void add(Update update) {
+        account.hold(update.content().charge());
+        if (++updates % BLOCK_MESSAGES == 0) {
+            chargeReferences();
+        }
+    }
+
+    /** @param taken whether the subscriber has taken it, rather than lost it */
+    void remove(Update update, boolean taken) {
+        if (updates-- % BLOCK_MESSAGES == 0) {
+            chargeReferences();
+        }
+        account.drop(update.content().charge(), taken);
+    }
+
+    /** Charges a subscription's snapshots or history, until {@link #remove(Beginning)}. */
+    void add(Beginning initial) {
+        initialMessages += initial.messages().size();
+        chargeReferences();
+        for (Chosen chosen : initial.messages()) {
+            if (chosen instanceof Beginning.Snapshot snapshot && snapshot.held() != null) {
+                account.hold(snapshot.held().charge());
+            }
+        }
+    }
+
+    /** The subscriber has taken one of its snapshots or history messages. */
+    void initialTaken() {
+        account.progressed(MemoryAccount.PROGRESS_BYTES);
+    }
+
+    void remove(Beginning initial) {
+        initialMessages -= initial.messages().size();
+        chargeReferences();
+        for (Chosen chosen : initial.messages()) {
+            if (chosen instanceof Beginning.Snapshot snapshot && snapshot.held() != null) {
+                account.drop(snapshot.held().charge(), true);
+            }
+        }
+        account.progressed(0);
+    }
+
+    private void chargeReferences() {
+        account.set((long) (updates / BLOCK_MESSAGES) * BLOCK_BYTES + initialMessages * CHOSEN_BYTES);
+    }
+
+    /** Everything must have been removed. */
+    void close() {
+        account.close();
+    }
+}

@@ -1,0 +1,65 @@
+package io.reprise.broker.engine.live;
+
+import io.reprise.broker.model.memory.MemoryAccount;
+import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.memory.MemoryUse;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Charges a VPN's snapshots and the queue of its live loop to the memory budget. For the loop, unless a method says otherwise. */
+final class LiveCharge {
+    private final MemoryBudget budget;
+    private final LiveState state;
+    private final LongSupplier waitingBytes;
+    private final LiveLoop loop;
+    private final MemoryAccount queued;
+    private final AtomicBoolean shrinking = new AtomicBoolean();
+    private @Nullable MemoryAccount snapshots;
+    private volatile long unwrittenBytes;
+    private boolean closed;
+
+    LiveCharge(MemoryBudget budget, LiveState state, LongSupplier waitingBytes, LiveLoop loop) {
+        this.budget = budget;
+        this.state = state;
+        this.waitingBytes = waitingBytes;
+        this.loop = loop;
+        this.queued = budget.openQueued();
+    }
+
+    void update() {
+        if (closed) {
+            return;
+        }
+        SnapshotMemory memory = state.subjects().snapshots();
+        unwrittenBytes = memory.unwrittenBytes();
+        queued.set(waitingBytes.getAsLong() + unwrittenBytes);
+        if (snapshots == null) {
+            snapshots = budget.open(MemoryUse.CACHE, reason -> shrinkSoon());
+        }
+        snapshots.set(memory.bytes() - unwrittenBytes);
+    }
+
+    /** Any thread. */
+    private void shrinkSoon() {
+        if (shrinking.compareAndSet(false, true)) {
+            loop.put(() -> {
+                shrinking.set(false);
+                state.subjects().snapshots().dropOlderHalf();
+            });
+        }
+    }
+
+    /** Whether retained direct messages arrive so much faster than they are stored that more must be discarded. Any thread. */
+    boolean hasTooManyUnwritten() {
+        return unwrittenBytes > budget.limitBytes() / 16 && budget.isQueueShareUsed();
+    }
+
+    void close() {
+        closed = true;
+        queued.close();
+        if (snapshots != null) {
+            snapshots.close();
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package io.reprise.broker.engine.metrics;
+
+import io.prometheus.metrics.core.metrics.CounterWithCallback;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.memory.MemoryUse;
+import io.reprise.broker.model.vpn.ThreadFailures;
+import java.util.EnumSet;
+
+/** The metrics of the memory budget and of failed threads. They have no VPN label, because all VPNs share both. */
+record MemoryMetrics(PrometheusRegistry registry, MemoryBudget budget) {
+    void register(ThreadFailures failures) {
+        GaugeWithCallback.builder()
+                .name("reprise_memory_budget_bytes")
+                .help("Memory that buffers and caches may hold; see docs/memory.md.")
+                .callback(callback -> callback.call(budget.limitBytes()))
+                .register(registry);
+        GaugeWithCallback.builder()
+                .name("reprise_memory_used_bytes")
+                .help("Memory charged to the budget, by use.")
+                .labelNames("use")
+                .callback(callback ->
+                        EnumSet.allOf(MemoryUse.class).forEach(use -> callback.call(budget.usedBytes(use), use.slug())))
+                .register(registry);
+        CounterWithCallback.builder()
+                .name("reprise_memory_shed_messages_total")
+                .help("Direct messages dropped from slow subscribers for lack of memory.")
+                .callback(callback -> callback.call(budget.shedMessages()))
+                .register(registry);
+        CounterWithCallback.builder()
+                .name("reprise_memory_shed_clients_total")
+                .help("Slow subscribers, connections and consumers ended for lack of memory, by use.")
+                .labelNames("use")
+                .callback(callback -> EnumSet.allOf(MemoryUse.class).stream()
+                        .filter(MemoryUse::belongsToClient)
+                        .forEach(use -> callback.call(budget.shedClients(use), use.slug())))
+                .register(registry);
+        CounterWithCallback.builder()
+                .name("reprise_thread_restarts_total")
+                .help("Errors, such as OutOfMemoryError, after which a VPN was recovered from its log.")
+                .callback(callback -> callback.call(failures.restarts()))
+                .register(registry);
+    }
+}

@@ -1,0 +1,64 @@
+package io.reprise.broker.model.vpn;
+
+import io.reprise.broker.model.logging.SafeLogger;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles unexpected failures of the broker's own threads, such as an {@code OutOfMemoryError}. The work is restarted, or else the broker
+ * reports that it is not alive. No method throws, and marking the broker needs no memory. Thread-safe.
+ */
+public final class ThreadFailures {
+    private static final System.Logger LOG = SafeLogger.of(ThreadFailures.class);
+
+    private final AtomicLong restarts = new AtomicLong();
+    private volatile @Nullable String lostWork;
+
+    /** Returns a broker's instance. */
+    public static ThreadFailures of(Broker broker) {
+        return broker.shared(ThreadFailures.class, ThreadFailures::new);
+    }
+
+    /** Logs a failure and runs the step that restarts the work. */
+    public void restart(String work, Throwable cause, Runnable restart) {
+        restarts.incrementAndGet();
+        log(work, " failed and is restarted", cause);
+        require(work, restart);
+    }
+
+    /** Runs a step without which the work would never continue. */
+    public void require(String work, Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException | Error e) {
+            lost(work, e);
+        }
+    }
+
+    /** Reports work that only a restart of the server brings back. */
+    public void lost(String work, @Nullable Throwable cause) {
+        lostWork = work;
+        log(work, " failed and cannot be restarted; restart the server", cause);
+    }
+
+    /** Returns a failed check once any work is lost. */
+    public Optional<HealthCheck> check() {
+        return Optional.ofNullable(lostWork)
+                .map(work -> new HealthCheck("threads", false, work + " failed; restart the server"));
+    }
+
+    public long restarts() {
+        return restarts.get();
+    }
+
+    /** Returns whether the line could be written. */
+    static boolean log(String work, String outcome, @Nullable Throwable cause) {
+        try {
+            LOG.log(System.Logger.Level.ERROR, work + outcome, cause);
+            return true;
+        } catch (RuntimeException | Error noMemory) {
+            return false;
+        }
+    }
+}
