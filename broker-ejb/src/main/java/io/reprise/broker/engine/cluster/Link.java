@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.cluster;
 
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.message.WireReader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -35,6 +36,12 @@ public interface Link {
 
     /** Returns an executor for work that may block. It starts threads as needed. */
     Executor workers();
+
+    /** Returns this node's memory budget. */
+    MemoryBudget memory();
+
+    /** Returns an executor whose tasks wait while the link has much unsent data and the budget is short. */
+    Executor whenRoom(Executor executor);
 
     /** Ends the link at both ends. */
     void end(String reason);

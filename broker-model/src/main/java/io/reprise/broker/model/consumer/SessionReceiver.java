@@ -209,7 +209,7 @@ final class SessionReceiver implements Receiver {
         handling = true;
         try {
             handler.onDelivery(delivery);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             session.release(delivery);
             credit.compareAndSet(0, 1);
             throw e;

@@ -54,7 +54,9 @@ final class ReaderGate {
 
     private boolean hasRoomFor(MemoryAccount account) {
         long used = budget.usedBytes(use);
-        return used < shareBytes() / 4 * 3 || (used < shareBytes() && isModest(account)) || account.isClosed();
+        return used < shareBytes() / 4 * 3
+                || (isModest(account) && (used < shareBytes() || !use.belongsToClient()))
+                || account.isClosed();
     }
 
     private static boolean isModest(MemoryAccount account) {

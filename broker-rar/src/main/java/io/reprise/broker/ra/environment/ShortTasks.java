@@ -37,7 +37,7 @@ public final class ShortTasks implements Executor {
     private static void run(Runnable task) {
         try {
             task.run();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.log(Level.ERROR, "a task of the adapter failed", e);
         }
     }

@@ -114,7 +114,7 @@ final class SessionDelivery implements DeliveryHandler {
             receiver.requestOne();
         } catch (UnavailableException e) {
             requestAfter(backoff.after(Ending.REFUSED));
-        } catch (RuntimeException | LinkageError e) {
+        } catch (RuntimeException | Error e) {
             LOG.log(Level.ERROR, "Cannot create a message endpoint; retrying", e);
             requestAfter(AFTER_A_FAULT);
         }

@@ -138,6 +138,21 @@ final class ListenerLimitsTest extends AmqpFixture {
     }
 
     @Test
+    void aSmallStalledSenderIsClosedBeforeALargeActiveOne() throws IOException {
+        set("bufferSize", 1);
+        for (int i = 0; i < 16; i++) {
+            RawPeer stalled = peer().producer("orders");
+            stalled.send(stalled.nextTransfer().setMore(true), new byte[60_000]);
+            stalled.send(RawPeer.consumerAttach("orders").setHandle(1)).expect(Attach.class);
+        }
+
+        context().createProducer().send(orders, new byte[200_000]);
+
+        awaitDepth("orders", 1);
+        awaitClosed(CloseReason.LIMIT_EXCEEDED);
+    }
+
+    @Test
     void aClientThatStopsReadingLosesItsConnectionButNoMessages() throws IOException {
         set("bufferSize", 1);
         String large = "x".repeat(9_000_000);

@@ -4,6 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
+import io.reprise.broker.model.vpn.ThreadFailures;
 import io.reprise.broker.web.broker.BrokerSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,17 @@ final class BrokerHealth {
             return checks;
         } catch (BrokerException absent) {
             return List.of(new HealthCheck("broker", false, String.valueOf(absent.getMessage())));
+        }
+    }
+
+    /** Returns the failure that only a restart of the server mends, if there is one. Its cause is not for anonymous callers. */
+    List<HealthCheck> fatalFailures() {
+        try {
+            return ThreadFailures.of(source.broker()).check().stream()
+                    .map(check -> new HealthCheck(check.name(), false, "see the server log"))
+                    .toList();
+        } catch (BrokerException absent) {
+            return List.of();
         }
     }
 

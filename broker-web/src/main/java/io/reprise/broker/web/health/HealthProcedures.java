@@ -21,12 +21,12 @@ final class HealthProcedures {
 
     static void offer(AfterBeanDiscovery discovery) {
         BrokerHealth health = new BrokerHealth(new JndiBrokerSource());
-        discovery.addBean(new ProcedureBean(Liveness.Literal.INSTANCE, HealthProcedures::live));
+        discovery.addBean(new ProcedureBean(Liveness.Literal.INSTANCE, () -> live(health.fatalFailures())));
         discovery.addBean(new ProcedureBean(Readiness.Literal.INSTANCE, () -> ready(health.checks())));
     }
 
-    static HealthCheckResponse live() {
-        return new HealthCheckResponse("reprise-live", Status.UP, Optional.empty());
+    static HealthCheckResponse live(List<HealthCheck> failures) {
+        return new HealthCheckResponse("reprise-live", status(failures.isEmpty()), Optional.empty());
     }
 
     /**

@@ -32,7 +32,8 @@ public final class HealthResource {
     @Path("live")
     @PermitAll
     public Response live() {
-        return answer(true, List.of());
+        List<HealthCheck> failures = health.fatalFailures();
+        return answer(failures.isEmpty(), failures);
     }
 
     @GET

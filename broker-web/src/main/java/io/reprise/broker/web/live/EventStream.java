@@ -7,6 +7,7 @@ import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.work.SerialWork;
+import io.reprise.broker.web.undertow.ClientConnection;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
@@ -30,6 +31,7 @@ final class EventStream implements LiveConnection, WriteListener {
     private final StreamFrames frames;
     private final LiveConnections connections;
     private final SerialWork work;
+    private final StreamMemory memory;
     private volatile boolean started;
     private volatile boolean aliveDue = true;
     private @Nullable LiveSubscription subscription;
@@ -38,10 +40,11 @@ final class EventStream implements LiveConnection, WriteListener {
     private boolean unflushed;
     private boolean closed;
 
-    EventStream(StreamFrames frames, LiveConnections connections, Executor executor) {
+    EventStream(StreamFrames frames, LiveConnections connections, Executor executor, StreamMemory.Client client) {
         this.frames = frames;
         this.connections = connections;
         this.work = new SerialWork(executor, this::step, () -> close("the server is stopping"));
+        this.memory = new StreamMemory(client, this::close, work::signal);
     }
 
     /**
@@ -50,11 +53,12 @@ final class EventStream implements LiveConnection, WriteListener {
      * @throws BrokerException as subscribing does, or TOO_MANY_CONNECTIONS; then nothing has happened
      */
     void subscribe(LiveSubjects live, LiveRequest request) {
-        connections.add(this);
         try {
+            connections.add(this);
             hold(live.subscribe(request, work::signal));
         } catch (RuntimeException refused) {
             connections.remove(this);
+            memory.end();
             throw refused;
         }
     }
@@ -62,6 +66,7 @@ final class EventStream implements LiveConnection, WriteListener {
     /** Begins to write as soon as the request's own thread is through. */
     void start(AsyncContext asyncContext, ServletOutputStream output) {
         if (take(asyncContext, output)) {
+            ClientConnection.afterResponse(memory::sent);
             output.setWriteListener(this);
         } else {
             asyncContext.complete();
@@ -111,6 +116,10 @@ final class EventStream implements LiveConnection, WriteListener {
         } catch (IOException | RuntimeException broken) {
             LOG.log(System.Logger.Level.DEBUG, "a live stream was interrupted", broken);
             close("it is incomplete");
+        } catch (Error e) {
+            // The event that was being written must not be skipped.
+            close("it is incomplete");
+            throw e;
         }
     }
 
@@ -120,12 +129,14 @@ final class EventStream implements LiveConnection, WriteListener {
                 closeIf(!from.endReason().isEmpty(), from);
                 return;
             }
+            memory.sent();
             byte[] next = next(from);
             if (next == null) {
                 flush(to);
                 closeIf(from.isEnded(), from);
                 return;
             }
+            memory.sending(next.length);
             to.write(next);
             unflushed = true;
         }
@@ -136,6 +147,9 @@ final class EventStream implements LiveConnection, WriteListener {
         if (aliveDue) {
             aliveDue = false;
             return EventText.alive();
+        }
+        if (!memory.hasRoom()) {
+            return null;
         }
         for (LiveEvent event = from.poll(); event != null; event = from.poll()) {
             Optional<StreamFrame> frame = frames.of(event);
@@ -186,6 +200,7 @@ final class EventStream implements LiveConnection, WriteListener {
                 return false;
             }
             closed = true;
+            memory.end();
             connections.remove(this);
             if (subscription != null) {
                 subscription.close();

@@ -2,6 +2,7 @@ package io.reprise.broker.web.live;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
@@ -10,6 +11,7 @@ import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
+import io.reprise.broker.web.request.ChargedBody;
 import io.reprise.broker.web.request.PayloadType;
 import io.reprise.broker.web.security.Callers;
 import jakarta.annotation.security.PermitAll;
@@ -65,8 +67,8 @@ public final class ProduceResource extends EngineResource {
                 .closure(closure)
                 .messageId("ID:" + UUID.randomUUID())
                 .senderTimestampMillis(clock.millis());
-        try {
-            type.readInto(message, body, headers.getHeaderString(HttpHeaders.CONTENT_LENGTH));
+        try (ChargedBody charged = new ChargedBody(body, MemoryBudget.of(broker()))) {
+            type.readInto(message, charged, headers.getHeaderString(HttpHeaders.CONTENT_LENGTH));
             publish(Callers.vpn(routing, query.vpn(), request), withContent(message.build()));
             return ProduceAnswer.ok(query.subjectText(), closure);
         } catch (BrokerException refusal) {

@@ -28,18 +28,26 @@ final class SocketConnection implements LiveConnection {
     private final Executor executor;
     private final SerialWork work;
     private final SocketSubscriptions subscriptions = new SocketSubscriptions();
-    private final SocketReplies replies = new SocketReplies();
+    private final StreamMemory memory;
+    private final SocketReplies replies;
     private boolean sending;
     private boolean closed;
 
     SocketConnection(
-            SocketOutlet outlet, SocketVpn vpn, InstantSource clock, LiveConnections connections, Executor executor) {
+            SocketOutlet outlet,
+            SocketVpn vpn,
+            InstantSource clock,
+            LiveConnections connections,
+            Executor executor,
+            StreamMemory.Client client) {
         this.outlet = outlet;
         this.vpn = vpn;
         this.clock = clock;
         this.connections = connections;
         this.executor = executor;
         this.work = new SerialWork(executor, this::step, () -> close("the server is stopping"));
+        this.memory = new StreamMemory(client, this::close, work::signal);
+        this.replies = new SocketReplies(memory.account());
     }
 
     /** A frame of the client; one at a time. */
@@ -114,6 +122,7 @@ final class SocketConnection implements LiveConnection {
             taken = closed || replies.add(status);
         }
         if (taken) {
+            memory.account().relieve();
             work.signal();
         } else {
             close(CloseReason.CloseCodes.VIOLATED_POLICY, "the client does not read its replies");
@@ -137,12 +146,18 @@ final class SocketConnection implements LiveConnection {
                     closeIfEnded();
                     return;
                 }
+                // The container sends a UTF-8 copy.
+                memory.sending(2L * frame.length());
                 outlet.send(frame, this::sent, this::gone);
             }
             work.signal();
         } catch (RuntimeException broken) {
             LOG.log(System.Logger.Level.DEBUG, "a WebSocket connection failed", broken);
             close("it is incomplete");
+        } catch (Error e) {
+            // The frame that was being sent must not be skipped.
+            close("it is incomplete");
+            throw e;
         }
     }
 
@@ -152,7 +167,7 @@ final class SocketConnection implements LiveConnection {
             return null;
         }
         String frame = replies.next();
-        if (frame == null) {
+        if (frame == null && memory.hasRoom()) {
             frame = subscriptions.next();
         }
         sending = frame != null;
@@ -160,6 +175,7 @@ final class SocketConnection implements LiveConnection {
     }
 
     private void sent() {
+        memory.sent();
         synchronized (this) {
             sending = false;
         }
@@ -185,7 +201,7 @@ final class SocketConnection implements LiveConnection {
         close(CloseReason.CloseCodes.TRY_AGAIN_LATER, reason);
     }
 
-    private void close(CloseReason.CloseCode code, String reason) {
+    void close(CloseReason.CloseCode code, String reason) {
         if (leaves()) {
             LOG.log(System.Logger.Level.DEBUG, "a WebSocket ends: {0}", reason);
             outlet.close(code, reason);
@@ -195,6 +211,7 @@ final class SocketConnection implements LiveConnection {
     /** The connection is no more. */
     void gone() {
         leaves();
+        memory.sent();
     }
 
     private boolean leaves() {
@@ -203,6 +220,7 @@ final class SocketConnection implements LiveConnection {
                 return false;
             }
             closed = true;
+            memory.end();
             subscriptions.closeAll();
         }
         connections.remove(this);

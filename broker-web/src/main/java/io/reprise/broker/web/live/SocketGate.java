@@ -5,6 +5,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.error.ServletAnswers;
 import io.reprise.broker.web.security.Callers;
+import io.reprise.broker.web.undertow.ClientConnection;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
@@ -51,7 +52,8 @@ final class SocketGate extends HttpFilter {
                     "this path accepts only WebSocket connections");
             return;
         }
-        chain.doFilter(new FromClient(request, new SocketUser(Callers.of(request))), response);
+        chain.doFilter(
+                new FromClient(request, new SocketUser(Callers.of(request), ClientConnection.current())), response);
     }
 
     /** The request as the WebSocket is told of it: with all that is to be known of its user, which a WebSocket can't ask for. */

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.live;
 
+import io.reprise.broker.model.memory.MemoryAccount;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,12 @@ final class SocketReplies {
     private static final int MOST = 1_000;
 
     private final Deque<String> waiting = new ArrayDeque<>();
+    private final MemoryAccount memory;
     private boolean aliveDue;
+
+    SocketReplies(MemoryAccount memory) {
+        this.memory = memory;
+    }
 
     /** Whether there was room. */
     boolean add(String reply) {
@@ -18,6 +24,7 @@ final class SocketReplies {
             return false;
         }
         waiting.addLast(reply);
+        memory.add(reply.length());
         return true;
     }
 
@@ -32,6 +39,10 @@ final class SocketReplies {
             aliveDue = false;
             return SocketStatus.alive();
         }
-        return waiting.pollFirst();
+        String reply = waiting.pollFirst();
+        if (reply != null) {
+            memory.release(reply.length());
+        }
+        return reply;
     }
 }

@@ -1,15 +1,14 @@
 package io.reprise.broker.web.live;
 
-import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.web.broker.BrokerSource;
 import jakarta.websocket.CloseReason;
 import jakarta.websocket.Endpoint;
 import jakarta.websocket.EndpointConfig;
-import jakarta.websocket.MessageHandler;
 import jakarta.websocket.Session;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 final class SubjectSocket extends Endpoint {
     private static final System.Logger LOG = SafeLogger.of(SubjectSocket.class);
 
-    /** A frame of a client; larger messages are published by {@code POST /rest/produce}. */
-    private static final int MAX_FRAME_CHARACTERS = 1 << 20;
-
     /** A peer that takes nothing for so long is cut off: what is sent to show life counts too. */
     private static final long IDLE_MILLIS = 60_000;
 
@@ -33,6 +29,7 @@ final class SubjectSocket extends Endpoint {
     private final LiveConnections connections;
     private final Executor executor;
     private @Nullable SocketConnection connection;
+    private @Nullable IncomingFrames frames;
 
     SubjectSocket(BrokerSource source, InstantSource clock, LiveConnections connections, Executor executor) {
         this.source = source;
@@ -43,15 +40,18 @@ final class SubjectSocket extends Endpoint {
 
     @Override
     public void onOpen(Session session, EndpointConfig config) {
-        session.setMaxTextMessageBufferSize(MAX_FRAME_CHARACTERS);
+        session.setMaxTextMessageBufferSize(IncomingFrames.MAX_CHARACTERS);
         session.setMaxIdleTimeout(IDLE_MILLIS);
         SocketOutlet outlet = new SessionOutlet(session);
         try {
-            SocketVpn vpn = new SocketVpn(source, vpn(session), client(session), session.getId());
-            SocketConnection made = new SocketConnection(outlet, vpn, clock, connections, executor);
-            connections.add(made);
+            SocketVpn vpn = new SocketVpn(source, vpn(session), user(session).client(), session.getId());
+            StreamMemory.Client client = new StreamMemory.Client(
+                    MemoryBudget.of(source.broker()), user(session).connection());
+            SocketConnection made = new SocketConnection(outlet, vpn, clock, connections, executor, client);
             connection = made;
-            session.addMessageHandler(String.class, new Frames(made));
+            connections.add(made);
+            frames = new IncomingFrames(made, client);
+            session.addMessageHandler(String.class, frames);
         } catch (BrokerException refusal) {
             outlet.close(CloseReason.CloseCodes.TRY_AGAIN_LATER, String.valueOf(refusal.getMessage()));
         }
@@ -61,6 +61,9 @@ final class SubjectSocket extends Endpoint {
     public void onClose(Session session, CloseReason reason) {
         if (connection != null) {
             connection.gone();
+        }
+        if (frames != null) {
+            frames.close();
         }
     }
 
@@ -78,19 +81,11 @@ final class SubjectSocket extends Endpoint {
     }
 
     /** Put there by {@link SocketGate}, through which each has come. */
-    private static ClientIdentity client(Session session) {
+    private static SocketUser user(Session session) {
         if (session.getUserPrincipal() instanceof SocketUser user) {
-            return user.client();
+            return user;
         }
         throw new BrokerException(ErrorCode.UNAUTHORIZED, "the WebSocket has no user");
-    }
-
-    /** A class of its own: the server asks it for the type of what it takes. */
-    private record Frames(SocketConnection connection) implements MessageHandler.Whole<String> {
-        @Override
-        public void onMessage(String frame) {
-            connection.received(frame);
-        }
     }
 
     /** Sends without waiting. */

@@ -2,9 +2,13 @@ package io.reprise.broker.web.live;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.live.LiveRequest;
+import io.reprise.broker.model.live.LiveSubjects;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.error.ServletAnswers;
 import io.reprise.broker.web.security.Callers;
+import io.reprise.broker.web.undertow.ClientConnection;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
@@ -74,10 +78,14 @@ final class SubscribeServlet extends HttpServlet {
     }
 
     private void open(StreamQuery query, HttpServletRequest request, HttpServletResponse response) throws IOException {
-        EventStream stream =
-                new EventStream(new StreamFrames(query.origin(), query.start().status()), connections, executor);
-        String client = request.getRemoteUser() + "@" + request.getRemoteAddr();
-        stream.subscribe(Callers.vpn(source, query.vpn(), request).live(), query.request(client));
+        LiveSubjects live = Callers.vpn(source, query.vpn(), request).live();
+        LiveRequest wanted = query.request(request.getRemoteUser() + "@" + request.getRemoteAddr());
+        EventStream stream = new EventStream(
+                new StreamFrames(query.origin(), query.start().status()),
+                connections,
+                executor,
+                new StreamMemory.Client(MemoryBudget.of(source.broker()), ClientConnection.current()));
+        stream.subscribe(live, wanted);
         response.setBufferSize(NO_BUFFER_BYTES);
         setStreamHeaders(response);
         AsyncContext context = request.startAsync();

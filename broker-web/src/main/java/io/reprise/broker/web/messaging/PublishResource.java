@@ -1,5 +1,6 @@
 package io.reprise.broker.web.messaging;
 
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -8,6 +9,7 @@ import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
+import io.reprise.broker.web.request.ChargedBody;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.request.QueryParameters;
 import io.reprise.broker.web.security.Callers;
@@ -68,7 +70,12 @@ public final class PublishResource extends EngineResource {
 
     private Response publish(
             MessageVpn vpn, Destination destination, UriInfo uri, HttpHeaders headers, InputStream body) {
-        Message message = message(destination, uri, headers, body);
+        try (ChargedBody charged = new ChargedBody(body, MemoryBudget.of(broker()))) {
+            return publish(vpn, message(destination, uri, headers, charged));
+        }
+    }
+
+    private static Response publish(MessageVpn vpn, Message message) {
         Map<String, Object> answer =
                 message.deliveryMode().isGuaranteed() ? stored(vpn, message) : handedOver(vpn, message);
         return Response.ok(JsonText.writeObject(answer), MediaType.APPLICATION_JSON_TYPE)

@@ -6,6 +6,9 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.PushFigures;
+import io.reprise.broker.model.memory.MemoryAccount;
+import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
@@ -33,6 +36,8 @@ final class DeliveryPoint {
     private final List<Binding> bindings;
     private final List<Post> posts = new ArrayList<>();
     private final SerialWork work;
+    private final Runnable resume;
+    private volatile MemoryAccount memory;
     private final Deque<Runnable> told = new ArrayDeque<>();
     private int nextTarget;
     private int nextBinding;
@@ -52,6 +57,18 @@ final class DeliveryPoint {
                 .map(view -> new Binding(plan.vpn(), view, clientName(), services))
                 .toList();
         this.work = new SerialWork(services.executor(), this::step);
+        this.resume = work::signal;
+        this.memory = openAccount(broker);
+    }
+
+    private MemoryAccount openAccount(Broker of) {
+        return MemoryBudget.of(of).open(MemoryUse.UNSETTLED, reason -> tell(this::shed));
+    }
+
+    /** Its requests return uncounted, and it continues with a new account. */
+    private void shed() {
+        posts.forEach(Post::shed);
+        memory = openAccount(broker);
     }
 
     PointPlan plan() {
@@ -101,6 +118,7 @@ final class DeliveryPoint {
     /** Ends it here and now: what is being posted returns, counted. */
     void stop() {
         ended = true;
+        memory.close();
         bindings.forEach(Binding::end);
     }
 
@@ -167,7 +185,7 @@ final class DeliveryPoint {
             InetAddress address = target.room();
             if (address == null) {
                 tried++;
-            } else if (sendNext(target, address)) {
+            } else if (memory.hasRoom(resume) && sendNext(target, address)) {
                 tried = 0;
             } else {
                 return;
@@ -194,13 +212,15 @@ final class DeliveryPoint {
             return;
         }
         long deadline = services.clock().millis() + target.patience().toMillis();
-        Post post = new Post(target, binding, taken, deadline, List.of(figures, target.figures(), binding.figures()));
+        Post post = new Post(
+                target, binding, taken, deadline, List.of(figures, target.figures(), binding.figures()), memory);
         posts.add(post);
         post.begin();
+        memory.relieve();
         try {
             post.sent(services.poster()
                     .post(target.request(address, binding.path(), taken), how -> tell(() -> answered(post, how))));
-        } catch (RuntimeException fault) {
+        } catch (RuntimeException | Error fault) {
             LOG.log(System.Logger.Level.ERROR, "message " + taken.msgId() + " can't be posted", fault);
             failed(post, "cannot be converted to an HTTP request: " + fault);
         }
@@ -216,6 +236,10 @@ final class DeliveryPoint {
     }
 
     private void answered(Post post, PostOutcome how) {
+        if (post.isShed() && !(how instanceof PostOutcome.Taken)) {
+            returnUncounted(post);
+            return;
+        }
         if (how instanceof PostOutcome.Unreached unreached) {
             post.target().unreachable(unreached.reason());
             returnUncounted(post);

@@ -53,11 +53,12 @@ final class HttpPoster implements AutoCloseable {
             .build();
 
     private final CloseableHttpAsyncClient client;
+    private volatile @Nullable Error failure;
 
     /** @param threads the server's: one thread looks after all connections */
     HttpPoster(ThreadFactory threads) {
         client = HttpAsyncClientBuilder.create()
-                .setThreadFactory(threads)
+                .setThreadFactory(work -> threads.newThread(() -> runWatched(work)))
                 .setIOReactorConfig(IOReactorConfig.custom()
                         .setIoThreadCount(1)
                         .setTcpNoDelay(true)
@@ -87,6 +88,20 @@ final class HttpPoster implements AutoCloseable {
                 .disableConnectionState()
                 .build();
         client.start();
+    }
+
+    private void runWatched(Runnable work) {
+        try {
+            work.run();
+        } catch (Error e) {
+            failure = e;
+        }
+    }
+
+    /** The error that ended one of its threads, after which it sends nothing. */
+    @Nullable
+    Error failure() {
+        return failure;
     }
 
     /** The last step before the request is written: there is a connection, with TLS if it is https. */

@@ -3,6 +3,7 @@ package io.reprise.broker.web.push;
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.management.PushFigures;
+import io.reprise.broker.model.memory.MemoryAccount;
 import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.List;
 
@@ -13,10 +14,19 @@ final class Post {
     private final Delivery delivery;
     private final long deadlineMillis;
     private final List<PushFigures> figures;
+    private final MemoryAccount memory;
     private Runnable breaker = () -> {};
+    private boolean shed;
 
     /** @param figures where it counts */
-    Post(Target target, Binding binding, Delivery delivery, long deadlineMillis, List<PushFigures> figures) {
+    Post(
+            Target target,
+            Binding binding,
+            Delivery delivery,
+            long deadlineMillis,
+            List<PushFigures> figures,
+            MemoryAccount memory) {
+        this.memory = memory;
         this.target = target;
         this.binding = binding;
         this.delivery = delivery;
@@ -45,6 +55,7 @@ final class Post {
     }
 
     void begin() {
+        memory.add(delivery.message().sizeBytes());
         target.begun();
         binding.begun();
         figures.forEach(PushFigures::taken);
@@ -60,7 +71,18 @@ final class Post {
         breaker.run();
     }
 
+    /** Breaks it off because the broker needs the memory. */
+    void shed() {
+        shed = true;
+        breakOff();
+    }
+
+    boolean isShed() {
+        return shed;
+    }
+
     void end() {
+        memory.release(delivery.message().sizeBytes());
         target.ended();
         binding.ended();
     }

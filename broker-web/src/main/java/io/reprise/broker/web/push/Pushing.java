@@ -5,6 +5,7 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.management.PushBoard;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.ThreadFailures;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.broker.JndiBrokerSource;
 import io.reprise.broker.web.broker.WebThreads;
@@ -76,6 +77,10 @@ public final class Pushing implements ServletContextListener {
             DeliveryPoints current = current(source, parts, made);
             if (current != null) {
                 current.tick();
+                ThreadFailures failures = ThreadFailures.of(current.broker());
+                if (made.failure() != null && failures.check().isEmpty()) {
+                    failures.lost("The I/O thread of the webhooks", made.failure());
+                }
             }
         } catch (RuntimeException fault) {
             LOG.log(System.Logger.Level.ERROR, "cannot refresh the REST delivery points", fault);

@@ -1,6 +1,7 @@
 package io.reprise.broker.web.receive;
 
 import io.reprise.broker.model.management.Cluster;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
@@ -51,6 +52,7 @@ public final class ConsumerResource extends EngineResource {
                 key,
                 options,
                 routing.connect(caller),
+                MemoryBudget.of(broker()),
                 () -> redelivery.bind(caller, options.bindRequest(key.kind(), call.endpoint(), client)));
         Map<String, Object> answer = new LinkedHashMap<>();
         answer.put("consumerId", key.id());

@@ -1,6 +1,7 @@
 package io.reprise.broker.web.receive;
 
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.memory.MemoryAccount;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,13 +16,15 @@ import org.jspecify.annotations.Nullable;
 final class HeldMessages {
     private final int limitMessages;
     private final long limitBytes;
+    private final MemoryAccount memory;
     private final Map<String, Held> held = new LinkedHashMap<>();
     private final Map<String, Held> settling = new LinkedHashMap<>();
     private final Map<String, Settlement> settled = new LinkedHashMap<>();
     private long bytes;
     private long lastToken;
 
-    HeldMessages(int limitMessages, long limitBytes) {
+    HeldMessages(int limitMessages, long limitBytes, MemoryAccount memory) {
+        this.memory = memory;
         this.limitMessages = limitMessages;
         this.limitBytes = limitBytes;
     }
@@ -44,6 +47,7 @@ final class HeldMessages {
         Held added = new Held(Long.toString(++lastToken), delivery);
         held.put(added.token(), added);
         bytes += added.sizeBytes();
+        memory.add(added.sizeBytes());
         return added;
     }
 
@@ -80,6 +84,7 @@ final class HeldMessages {
         if (settling.remove(begun.token()) != null) {
             settled.put(begun.token(), settlement);
             bytes -= begun.sizeBytes();
+            memory.release(begun.sizeBytes());
         }
     }
 
@@ -98,7 +103,10 @@ final class HeldMessages {
     /** A message that did not reach its client, unless it was settled. */
     synchronized boolean withdraw(Held lost) {
         boolean was = held.remove(lost.token()) != null;
-        bytes -= was ? lost.sizeBytes() : 0;
+        if (was) {
+            bytes -= lost.sizeBytes();
+            memory.release(lost.sizeBytes());
+        }
         return was;
     }
 }

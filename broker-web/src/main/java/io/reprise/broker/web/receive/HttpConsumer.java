@@ -9,6 +9,9 @@ import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.memory.MemoryAccount;
+import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.web.settings.WebSettings;
 import java.time.InstantSource;
@@ -16,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -28,11 +32,17 @@ import org.jspecify.annotations.Nullable;
 final class HttpConsumer implements DeliveryHandler {
     private static final System.Logger LOG = SafeLogger.of(HttpConsumer.class);
 
+    /** A response is built in memory, which briefly takes several times its size. */
+    private static final int RESPONSES_PER_BUDGET = 16;
+
     private final ConsumerKey key;
     private final long idleMillis;
     private final Flow flow;
     private final Receiver receiver;
     private final HeldMessages held;
+    private final MemoryBudget budget;
+    private final MemoryAccount memory;
+    private final Runnable retry = this::request;
 
     private final InstantSource clock;
     private final Deque<Receive> waiting = new ArrayDeque<>();
@@ -40,31 +50,44 @@ final class HttpConsumer implements DeliveryHandler {
     /** Gathered for the first waiting receive. Confined to the receiver's callbacks. */
     private final List<Held> batch = new ArrayList<>();
 
+    private long batchBytes;
+
     private boolean flowEnded;
     private long lastCalledMillis;
     private int calls;
     private @Nullable BrokerException end;
 
+    /** What all consumers of a broker share. */
+    record Services(WebSettings limits, MemoryBudget budget, Executor executor, InstantSource clock) {}
+
     HttpConsumer(
             ConsumerKey key,
             ConsumerOptions options,
             Flow flow,
-            WebSettings limits,
             Function<DeliveryHandler, Receiver> opener,
-            InstantSource clock) {
+            Services services) {
+        WebSettings limits = services.limits();
         this.key = key;
         this.idleMillis = options.idleTimeout().toMillis();
         this.flow = flow;
 
-        this.held = new HeldMessages(limits.maxUnsettledMessages(), limits.maxUnsettledMegabytes() * 1_000_000L);
+        this.budget = services.budget();
+        this.memory =
+                budget.open(MemoryUse.UNSETTLED, reason -> services.executor().execute(() -> shed(reason)));
+        this.held =
+                new HeldMessages(limits.maxUnsettledMessages(), limits.maxUnsettledMegabytes() * 1_000_000L, memory);
 
-        this.clock = clock;
+        this.clock = services.clock();
         this.lastCalledMillis = clock.millis();
         this.receiver = opener.apply(this);
     }
 
     ConsumerKey key() {
         return key;
+    }
+
+    MemoryBudget budget() {
+        return budget;
     }
 
     boolean isActive() {
@@ -128,11 +151,15 @@ final class HttpConsumer implements DeliveryHandler {
         if (!isWaiting()) {
             return;
         }
-        if (held.room() > 0) {
+        if (hasRoom()) {
             receiver.addCredit(1);
         } else {
             receiver.drain();
         }
+    }
+
+    private boolean hasRoom() {
+        return held.room() > 0 && memory.hasRoom(retry);
     }
 
     private synchronized List<Receive> takeIfFlowEnded() {
@@ -145,12 +172,15 @@ final class HttpConsumer implements DeliveryHandler {
     public void onDelivery(Delivery delivery) {
         receiver.revokeCredit();
         Receive receive = current();
-        if (receive != null && held.room() > 0 && receiver.present(delivery.token())) {
+        if (receive != null && hasRoom() && receiver.present(delivery.token())) {
             batch.add(held.add(delivery));
+            batchBytes += delivery.message().sizeBytes();
+            memory.relieve();
         } else {
             receiver.settle(delivery.token(), Outcome.RELEASE);
         }
-        if (receive != null && batch.size() >= receive.max()) {
+        if (receive != null
+                && (batch.size() >= receive.max() || batchBytes >= budget.limitBytes() / RESPONSES_PER_BUDGET)) {
             complete(receive, null);
         } else if (receive != null) {
             request();
@@ -167,7 +197,7 @@ final class HttpConsumer implements DeliveryHandler {
 
     @Override
     public void onDrained(int unusedCredit) {
-        if (held.room() == 0) {
+        if (!hasRoom()) {
             onIdle();
         } else {
             request();
@@ -218,6 +248,7 @@ final class HttpConsumer implements DeliveryHandler {
         receiver.revokeCredit();
         List<Held> taken = List.copyOf(batch);
         batch.clear();
+        batchBytes = 0;
         if (!leaves(receive)) {
             return;
         }
@@ -301,6 +332,15 @@ final class HttpConsumer implements DeliveryHandler {
      * told that a message is accepted which comes again; then the last call ends the session. A second call does nothing.
      */
     void end(BrokerException reason) {
+        end(reason, false);
+    }
+
+    /** The broker's lack of memory is no fault of the messages, so they return uncounted. */
+    private void shed(String reason) {
+        end(new BrokerException(ErrorCode.CONSUMER_ENDED, "consumer " + key.id() + " was ended: " + reason), true);
+    }
+
+    private void end(BrokerException reason, boolean uncounted) {
         List<Receive> left;
         boolean called;
         synchronized (this) {
@@ -312,6 +352,10 @@ final class HttpConsumer implements DeliveryHandler {
             waiting.clear();
             called = calls > 0;
         }
+        if (uncounted) {
+            notReached(held.all());
+        }
+        memory.close();
         flow.close();
         if (!called) {
             receiver.close();

@@ -7,6 +7,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.web.settings.WebSettings;
 import java.security.SecureRandom;
@@ -59,12 +60,16 @@ final class HttpConsumers {
      * @param bind binds it
      * @throws BrokerException as binding does, TOO_MANY_CONSUMERS, or VPN_DOWN while the application stops; then there is none
      */
-    HttpConsumer open(ConsumerKey key, ConsumerOptions options, Settler vpn, Supplier<Flow> bind) {
+    HttpConsumer open(ConsumerKey key, ConsumerOptions options, Settler vpn, MemoryBudget budget, Supplier<Flow> bind) {
         requireRoom(key);
         Flow flow = bind.get();
         try {
             HttpConsumer made = new HttpConsumer(
-                    key, options, flow, limits, handler -> Receiver.open(vpn, flow, executor, handler), clock);
+                    key,
+                    options,
+                    flow,
+                    handler -> Receiver.open(vpn, flow, executor, handler),
+                    new HttpConsumer.Services(limits, budget, executor, clock));
             add(key, made);
             return made;
         } catch (RuntimeException refused) {
@@ -74,7 +79,12 @@ final class HttpConsumers {
     }
 
     private synchronized void add(ConsumerKey key, HttpConsumer made) {
-        requireRoom(key);
+        try {
+            requireRoom(key);
+        } catch (BrokerException full) {
+            made.end(full);
+            throw full;
+        }
         open.put(key.id(), made);
     }
 

@@ -17,8 +17,11 @@ class HealthProceduresTest {
 
     @Test
     void livesWithoutAskingAnything() {
-        assertThat(HealthProcedures.live().getName()).isEqualTo("reprise-live");
-        assertThat(HealthProcedures.live().getStatus()).isEqualTo(Status.UP);
+        assertThat(HealthProcedures.live(List.of()).getName()).isEqualTo("reprise-live");
+        assertThat(HealthProcedures.live(List.of()).getStatus()).isEqualTo(Status.UP);
+        assertThat(HealthProcedures.live(List.of(new HealthCheck("threads", false, "")))
+                        .getStatus())
+                .isEqualTo(Status.DOWN);
     }
 
     @Test

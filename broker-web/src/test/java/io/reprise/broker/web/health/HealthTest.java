@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
+import io.reprise.broker.model.vpn.ThreadFailures;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -81,6 +82,17 @@ class HealthTest {
         assertThat(server.as("monitor").get("health/ready").status()).isEqualTo(status);
         assertThat(server.as("monitor").get("health/ready/default").status()).isEqualTo(200);
         assertThat(server.as("monitor").get("health/ready/other").status()).isEqualTo(503);
+    }
+
+    @Test
+    void isNotAliveOnceAThreadIsLost() {
+        ThreadFailures.of(server.broker()).lost("A thread of VPN 'secret'", null);
+
+        Answer answer = server.as("").call("", "GET", "health/live", BodyPublishers.noBody());
+
+        assertThat(answer.status()).isEqualTo(503);
+        assertThat(answer.text()).contains("threads").doesNotContain("secret");
+        assertThat(server.as("monitor").get("health/ready").status()).isEqualTo(503);
     }
 
     @Test

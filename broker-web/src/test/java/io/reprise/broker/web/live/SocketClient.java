@@ -40,6 +40,11 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
         Objects.requireNonNull(socket).sendText(frame.replace('\'', '"'), true).join();
     }
 
+    /** Sends the start of a frame. */
+    void sendPart(String part) {
+        Objects.requireNonNull(socket).sendText(part, false).join();
+    }
+
     /** Waits for the next frame that belongs to a subscription. These are kept apart from replies, which they can overtake. */
     JsonObject nextEvent() throws InterruptedException {
         return Json.createReader(new StringReader(events.take())).readObject();

@@ -6,12 +6,15 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.PushStatistics;
+import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.web.MemoryShortage;
 import io.reprise.broker.web.request.PayloadType;
 import io.reprise.broker.web.request.Problems;
 import java.io.IOException;
@@ -92,6 +95,25 @@ class PushTest extends PushStage {
                         StandardCharsets.UTF_8))
                 .isEqualTo("grün");
         assertThat(engine.callers()).contains(new ClientIdentity("#rdp/shop", ClientIdentity.IN_SERVER, true));
+    }
+
+    @Test
+    void aRequestThatIsShedIsRepeatedUncounted() {
+        queue.put(text("an order"));
+        configure(hook.port(), Map.of());
+        hook.hold();
+        start("127.0.0.1");
+        eventually(() -> hook.most() == 1);
+
+        MemoryShortage.shed(broker, MemoryUse.UNSETTLED);
+
+        eventually(() -> hook.most() == 2);
+        hook.open();
+        eventually(() -> figures(BINDING).ackedMsgs() == 1);
+        assertThat(hook.requests())
+                .extracting(request -> request.header("Reprise-delivery-count"))
+                .containsOnly("1");
+        assertThat(MemoryBudget.of(broker).usedBytes(MemoryUse.UNSETTLED)).isZero();
     }
 
     @Test

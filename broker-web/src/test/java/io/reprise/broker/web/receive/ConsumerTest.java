@@ -12,9 +12,11 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.model.vpn.Redelivery;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.MemoryShortage;
 import io.reprise.broker.web.settings.AllowedTargets;
 import io.reprise.broker.web.settings.WebSettings;
 import jakarta.servlet.ServletException;
@@ -49,6 +51,18 @@ class ConsumerTest {
                 .endsWith("/QUEUE/a%2Fb/consumers/" + made.json().getString("consumerId"));
         assertThat(server.queue().binds())
                 .containsExactly(new BindRequest(EndpointKind.QUEUE, "a/b", "client@127.0.0.1"));
+    }
+
+    @Test
+    void aConsumerThatIsShedEndsAndItsMessagesReturnUncounted() {
+        ReceivingClient.put(server, "a");
+        ReceivingClient client = ReceivingClient.of(server, "client", "{}");
+        assertThat(ReceivingClient.messages(client.receive("{}"))).hasSize(1);
+
+        MemoryShortage.shed(server.broker(), MemoryUse.UNSETTLED);
+
+        server.queue().awaitBacklog(Map.of(1L, 0));
+        ReceivingClient.assertProblem(client.receive("{}"), 410, "consumer-ended");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
@@ -52,6 +53,7 @@ class HttpConsumersTest {
                 key,
                 OPTIONS,
                 engine.observed().vpn("default"),
+                MemoryBudget.of(engine.broker()),
                 () -> redelivery.bind(
                         Caller.management("default"), new BindRequest(EndpointKind.QUEUE, "q", "client")));
     }
@@ -175,12 +177,13 @@ class HttpConsumersTest {
         ConsumerKey key = consumers.newKey("default", EndpointKind.QUEUE, "q", "client");
 
         assertThatExceptionOfType(BrokerException.class)
-                .isThrownBy(() -> consumers.open(key, OPTIONS, engine.observed().vpn("default"), () -> {
-                    Flow bound = redelivery.bind(
-                            Caller.management("default"), new BindRequest(EndpointKind.QUEUE, "q", "client"));
-                    consumers.stop();
-                    return bound;
-                }));
+                .isThrownBy(() -> consumers.open(
+                        key, OPTIONS, engine.observed().vpn("default"), MemoryBudget.of(engine.broker()), () -> {
+                            Flow bound = redelivery.bind(
+                                    Caller.management("default"), new BindRequest(EndpointKind.QUEUE, "q", "client"));
+                            consumers.stop();
+                            return bound;
+                        }));
 
         assertThat(engine.vpn().flows(EndpointKind.QUEUE, "q")).isEmpty();
     }

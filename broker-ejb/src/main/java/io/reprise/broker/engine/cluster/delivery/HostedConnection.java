@@ -13,7 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 record HostedConnection(RemoteConnection engine, TaskQueue tasks, Map<Long, HostedReceiver> enlisted) {
     static HostedConnection open(HostedFlow flow) {
         TaskQueue tasks = new TaskQueue(flow.link());
-        return new HostedConnection(flow.vpn().openRemoteConnection(tasks), tasks, new ConcurrentHashMap<>());
+        return new HostedConnection(
+                flow.vpn().openRemoteConnection(flow.link().whenRoom(tasks)), tasks, new ConcurrentHashMap<>());
     }
 
     void end(ConnectionEnd how) {

@@ -8,6 +8,7 @@ import io.reprise.broker.engine.cluster.OwnedEpoch;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import java.util.EnumMap;
@@ -67,7 +68,12 @@ public final class ClusterLink implements Link {
         this.member = member;
         this.vpnName = vpnName;
         this.owned = owned;
-        this.outbox = new Outbox(id, links.workers(), this::transmit, () -> owned == null ? 0 : owned.lastCommitNo());
+        this.outbox = new Outbox(
+                id,
+                links.workers(),
+                links.memory().openQueued(),
+                this::transmit,
+                () -> owned == null ? 0 : owned.lastCommitNo());
         this.sent = new SentRequests(outbox);
         this.taken = new TakenRequests(
                 outbox, links.workers(), () -> links.isStopping() || (owned != null && owned.isDeparting()));
@@ -91,6 +97,16 @@ public final class ClusterLink implements Link {
     @Override
     public boolean isOpen() {
         return established && endReason == null;
+    }
+
+    @Override
+    public MemoryBudget memory() {
+        return links.memory();
+    }
+
+    @Override
+    public Executor whenRoom(Executor executor) {
+        return outbox.memory().whenRoom(executor);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.cluster.NodeIdentity;
 import io.reprise.broker.engine.cluster.OwnedEpoch;
 import io.reprise.broker.engine.cluster.Transport;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -32,6 +33,7 @@ public final class Links implements Transport.Listener {
 
     private final Transport transport;
     private final ClusterEngine engine;
+    private final MemoryBudget memory;
     private final Executor workers;
     private final Function<String, List<LinkService>> services;
     private final Runnable changed;
@@ -56,13 +58,19 @@ public final class Links implements Transport.Listener {
             Transport transport,
             ClusterEngine engine,
             Executor workers,
+            MemoryBudget memory,
             Function<String, List<LinkService>> services,
             Runnable changed) {
         this.transport = transport;
         this.engine = engine;
         this.workers = workers;
+        this.memory = memory;
         this.services = services;
         this.changed = changed;
+    }
+
+    MemoryBudget memory() {
+        return memory;
     }
 
     /** Joins the cluster. */

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.cluster.link;
 
+import io.reprise.broker.model.memory.MemoryAccount;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.work.SerialWork;
 import java.util.ArrayDeque;
@@ -16,6 +17,7 @@ final class Outbox {
     private final Consumer<byte[]> sender;
     private final LongSupplier commitNo;
     private final SerialWork work;
+    private final MemoryAccount memory;
     private final ArrayDeque<Frame> frames = new ArrayDeque<>();
     private byte @Nullable [] firstPacket;
     private byte @Nullable [] lastPacket;
@@ -25,8 +27,9 @@ final class Outbox {
     private boolean keepAliveDue;
     private boolean closed;
 
-    Outbox(long linkId, Executor workers, Consumer<byte[]> sender, LongSupplier commitNo) {
+    Outbox(long linkId, Executor workers, MemoryAccount memory, Consumer<byte[]> sender, LongSupplier commitNo) {
         this.linkId = linkId;
+        this.memory = memory;
         this.sender = sender;
         this.commitNo = commitNo;
         this.work = new SerialWork(workers, this::sendAll);
@@ -44,7 +47,12 @@ final class Outbox {
     synchronized void add(Frame frame) {
         if (!closed) {
             frames.add(frame);
+            memory.add(frame.body().length);
         }
+    }
+
+    MemoryAccount memory() {
+        return memory;
     }
 
     void flush() {
@@ -62,6 +70,7 @@ final class Outbox {
     synchronized long discard() {
         closed = true;
         frames.clear();
+        memory.close();
         return lastRequestSent;
     }
 
@@ -104,6 +113,7 @@ final class Outbox {
             if (offset == frame.body().length) {
                 offset = 0;
                 frames.remove();
+                memory.release(frame.body().length);
                 lastRequestSent = frame.kind() == Frame.Kind.REQUEST ? frame.request() : lastRequestSent;
             }
         }

@@ -9,6 +9,8 @@ import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.memory.MemoryAccount;
+import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.model.message.MalformedWireException;
 import java.time.InstantSource;
 import java.util.Queue;
@@ -26,6 +28,7 @@ final class LinkedStream implements LiveSubscription {
     private final Runnable release;
     private final InstantSource clock;
     private final Queue<LiveEvent> fetched = new ConcurrentLinkedQueue<>();
+    private final MemoryAccount memory;
     private final AtomicBoolean fetchDue = new AtomicBoolean();
     private volatile @Nullable BrokerException end;
     private volatile boolean closed;
@@ -39,6 +42,25 @@ final class LinkedStream implements LiveSubscription {
         this.id = id;
         this.ready = ready;
         this.release = release;
+        this.memory = link.memory().open(MemoryUse.LIVE, this::shed);
+    }
+
+    private void shed(String reason) {
+        end(new BrokerException(ErrorCode.BACK_PRESSURE, "did not keep up: " + reason));
+        close();
+        signal();
+    }
+
+    private static long sizeBytes(LiveEvent event) {
+        return event instanceof LiveEvent.Received received
+                ? received.message().message().sizeBytes()
+                : 0;
+    }
+
+    private void closeAccountIfEnded() {
+        if (isEnded()) {
+            memory.close();
+        }
     }
 
     long id() {
@@ -83,12 +105,19 @@ final class LinkedStream implements LiveSubscription {
         if (fetched.isEmpty() && !isEnded() && fetchDue.getAndSet(false)) {
             fetch();
         }
-        return closed ? null : fetched.poll();
+        LiveEvent next = closed ? null : fetched.poll();
+        if (next != null) {
+            memory.release(sizeBytes(next));
+            closeAccountIfEnded();
+        }
+        return next;
     }
 
     private void fetch() {
         try {
             LiveCall.Batch batch = call(new LiveCall.Fetch(id), LiveCall.Batch.class);
+            memory.add(
+                    batch.events().stream().mapToLong(LinkedStream::sizeBytes).sum());
             fetched.addAll(batch.events());
             if (batch.endReason() != null) {
                 end(new BrokerException(ErrorCode.VPN_DOWN, batch.endReason()));
@@ -119,6 +148,7 @@ final class LinkedStream implements LiveSubscription {
     void end(BrokerException cause) {
         if (!closed && end == null) {
             end = cause;
+            closeAccountIfEnded();
             release.run();
             signal();
         }
@@ -146,6 +176,7 @@ final class LinkedStream implements LiveSubscription {
     public void close() {
         closed = true;
         fetched.clear();
+        memory.close();
         release.run();
     }
 }

@@ -32,7 +32,7 @@ final class LinkedStreams implements LinkHandler {
             request.apply(id).send(link);
             return stream;
         } catch (RuntimeException refused) {
-            release(id);
+            stream.close();
             throw refused;
         }
     }

@@ -26,6 +26,7 @@ import io.reprise.broker.engine.owner.Membership;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.ThreadPools;
@@ -105,6 +106,7 @@ public final class ClusterRoutes implements Routes, Membership {
                 member.transport(),
                 engine,
                 workers,
+                MemoryBudget.of(engine.local()),
                 vpn -> vpn.equals(Links.NO_VPN) ? ofPeers : ofVpns,
                 maintenance::signal);
         engine.owners().onChange(vpn -> {

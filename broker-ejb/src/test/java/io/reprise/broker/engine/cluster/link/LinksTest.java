@@ -16,6 +16,7 @@ import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.cluster.Transport;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.vpn.Broker;
 import java.lang.reflect.Proxy;
@@ -73,7 +74,8 @@ class LinksTest {
         ClusterEngine withoutVpns = (ClusterEngine) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {ClusterEngine.class}, (proxy, method, arguments) -> null);
         InMemoryNetwork.Port port = network.port(node);
-        Links links = new Links(port, withoutVpns, workers, vpn -> List.of(new Service()), () -> {});
+        Links links =
+                new Links(port, withoutVpns, workers, new MemoryBudget(0), vpn -> List.of(new Service()), () -> {});
         links.start(new NodeIdentity(node, transactionNodeId, database));
         ports.add(port);
         ports.forEach(InMemoryNetwork.Port::awaitDelivered);

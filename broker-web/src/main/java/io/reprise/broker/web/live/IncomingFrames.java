@@ -1,0 +1,55 @@
+package io.reprise.broker.web.live;
+
+import io.reprise.broker.model.memory.MemoryAccount;
+import io.reprise.broker.model.memory.MemoryUse;
+import jakarta.websocket.CloseReason;
+import jakarta.websocket.MessageHandler;
+
+/** Assembles a WebSocket client's frames, and charges an incomplete one to the memory budget. The container passes one part at a time. */
+final class IncomingFrames implements MessageHandler.Partial<String> {
+    /** Larger messages are published by {@code POST /rest/produce}. */
+    static final int MAX_CHARACTERS = 1 << 20;
+
+    private final SocketConnection connection;
+    private final MemoryAccount memory;
+    private StringBuilder partial = new StringBuilder(0);
+    private volatile boolean closed;
+
+    IncomingFrames(SocketConnection connection, StreamMemory.Client client) {
+        this.connection = connection;
+        this.memory = client.budget().open(MemoryUse.INBOUND, reason -> {
+            closed = true;
+            client.connection().drop();
+            connection.close(reason);
+        });
+    }
+
+    @Override
+    public void onMessage(String part, boolean last) {
+        if (closed) {
+            return;
+        }
+        if (partial.length() + part.length() > MAX_CHARACTERS) {
+            close();
+            partial = new StringBuilder(0);
+            connection.close(CloseReason.CloseCodes.TOO_BIG, "a frame may have at most 1 MiB");
+        } else if (!last) {
+            partial.append(part);
+            memory.set(2L * partial.length());
+            memory.relieve();
+        } else if (partial.isEmpty()) {
+            connection.received(part);
+        } else {
+            String frame = partial.append(part).toString();
+            partial = new StringBuilder(0);
+            memory.release(memory.heldBytes());
+            connection.received(frame);
+        }
+    }
+
+    /** Any thread. */
+    void close() {
+        closed = true;
+        memory.close();
+    }
+}

@@ -1,0 +1,63 @@
+package io.reprise.broker.web.request;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.memory.MemoryAccount;
+import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.memory.MemoryUse;
+import io.reprise.broker.web.undertow.ClientConnection;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The body of a publish, charged to the memory budget as it is read and until it is closed. If it is shed, the next read throws
+ * {@code BACK_PRESSURE}. For the request's thread.
+ */
+public final class ChargedBody extends FilterInputStream {
+    /** The body is copied when it is complete. */
+    private static final int COPIES = 2;
+
+    /** A client that has sent nothing for this long would never see the refusal, and its thread would keep the data. */
+    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final ClientConnection connection = ClientConnection.current();
+    private final MemoryAccount memory;
+    private volatile @Nullable String shedReason;
+    private volatile boolean reading;
+    private volatile long readBeganNanos;
+
+    public ChargedBody(InputStream body, MemoryBudget budget) {
+        super(body);
+        memory = budget.open(MemoryUse.INBOUND, this::shed);
+    }
+
+    private void shed(String reason) {
+        shedReason = reason;
+        if (reading && System.nanoTime() - readBeganNanos > SILENCE_NANOS) {
+            connection.drop();
+        }
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) throws IOException {
+        if (shedReason != null) {
+            throw new BrokerException(ErrorCode.BACK_PRESSURE, "not stored: " + shedReason);
+        }
+        readBeganNanos = System.nanoTime();
+        reading = true;
+        int read = super.read(into, offset, length);
+        reading = false;
+        memory.add((long) COPIES * read);
+        memory.relieve();
+        return read;
+    }
+
+    /** The container closes the request's own stream. */
+    @Override
+    public void close() {
+        memory.close();
+    }
+}

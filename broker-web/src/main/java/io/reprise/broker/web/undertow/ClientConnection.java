@@ -1,0 +1,40 @@
+package io.reprise.broker.web.undertow;
+
+import io.undertow.server.HttpServerExchange;
+import io.undertow.server.ServerConnection;
+import io.undertow.servlet.handlers.ServletRequestContext;
+import org.xnio.IoUtils;
+
+/** The connection of a request, or its stream in HTTP/2. The servlet API cannot end one whose client has stopped reading. */
+public final class ClientConnection {
+    private final ServerConnection connection;
+
+    private ClientConnection(ServerConnection connection) {
+        this.connection = connection;
+    }
+
+    /** Returns the connection of the request that this thread is serving. */
+    public static ClientConnection current() {
+        return new ClientConnection(exchange().getConnection());
+    }
+
+    /** Runs an action when the response to this thread's request has been written or has failed. */
+    public static void afterResponse(Runnable action) {
+        exchange().addExchangeCompleteListener((exchange, next) -> {
+            try {
+                action.run();
+            } finally {
+                next.proceed();
+            }
+        });
+    }
+
+    private static HttpServerExchange exchange() {
+        return ServletRequestContext.requireCurrent().getExchange();
+    }
+
+    /** Closes it and discards what is unsent. Any thread; does not block. */
+    public void drop() {
+        connection.getIoThread().execute(() -> IoUtils.safeClose(connection));
+    }
+}

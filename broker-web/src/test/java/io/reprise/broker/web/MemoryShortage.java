@@ -1,0 +1,40 @@
+package io.reprise.broker.web;
+
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.model.memory.MemoryAccount;
+import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.memory.MemoryUse;
+import io.reprise.broker.model.memory.SharedBytes;
+import io.reprise.broker.model.vpn.Broker;
+
+/** Exceeds a broker's memory budget until it is closed, so that every client that holds anything is shed. */
+public final class MemoryShortage implements AutoCloseable {
+    private final MemoryAccount account;
+    private final SharedBytes everything;
+
+    public MemoryShortage(Broker broker) {
+        MemoryBudget budget = MemoryBudget.of(broker);
+        account = budget.open(MemoryUse.LIVE, reason -> {});
+        everything = new SharedBytes(2 * budget.limitBytes());
+        account.hold(everything);
+    }
+
+    /** Waits until clients hold memory of this use, and sheds them. */
+    public static void shed(Broker broker, MemoryUse use) {
+        MemoryBudget budget = MemoryBudget.of(broker);
+        await().until(() -> budget.usedBytes(use) > 0);
+        await().until(() -> {
+            try (MemoryShortage shortage = new MemoryShortage(broker)) {
+                shortage.account.relieve();
+            }
+            return budget.shedClients(use) > 0;
+        });
+    }
+
+    @Override
+    public void close() {
+        account.drop(everything, false);
+        account.close();
+    }
+}
