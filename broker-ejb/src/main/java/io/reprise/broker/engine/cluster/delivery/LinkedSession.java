@@ -118,6 +118,11 @@ final class LinkedSession extends LinkedConsumer implements DeliverySession {
 
     private void ask(Request wanted, int messages) {
         if (request != wanted && request != Request.POLL) {
+            if (wanted == Request.POLL) {
+                // The caller waits for the answer. A wake-up left from an earlier wait would make it poll again,
+                // without end.
+                wakeUp = null;
+            }
             request = wanted;
             requested = messages;
             answered = 0;
