@@ -24,13 +24,13 @@ import io.reprise.broker.model.vpn.MessageVpn;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** What an administrator says about a test's clients, and these clients. */
-record Acl(TestVpn broker) {
+public record Acl(TestVpn broker) {
     MessageVpn as(String username) {
         ClientIdentity client = new ClientIdentity(username, "10.1.2.3", false);
         return broker.connect(client);
     }
 
-    static AttributeValues rules(DefaultAction publish, DefaultAction subscribe) {
+    public static AttributeValues rules(DefaultAction publish, DefaultAction subscribe) {
         return ObjectKind.ACL_PROFILE
                 .attributes()
                 .defaults()
@@ -40,7 +40,7 @@ record Acl(TestVpn broker) {
     }
 
     /** An enabled user who has the profile. */
-    static AttributeValues withProfile(String profile) {
+    public static AttributeValues withProfile(String profile) {
         return ObjectKind.CLIENT_USERNAME
                 .attributes()
                 .defaults()

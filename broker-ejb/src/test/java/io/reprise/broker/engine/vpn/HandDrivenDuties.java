@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * Threads of an engine whose periodic duties run when a test says so, on the test's thread. What is scheduled once runs at once;
  * or, from {@link #holdRetries} on, when a test says so too.
  */
-final class HandDrivenDuties extends ScheduledThreadPoolExecutor {
+public final class HandDrivenDuties extends ScheduledThreadPoolExecutor {
     private final List<Periodic> periodic = new ArrayList<>();
     private final BlockingQueue<Retry> retries = new LinkedBlockingQueue<>();
     private volatile boolean holding;
@@ -24,11 +24,11 @@ final class HandDrivenDuties extends ScheduledThreadPoolExecutor {
     private final int[] undone = {0};
 
     /** Runs on the submitting thread before each task is accepted. */
-    volatile Runnable onSubmit = () -> {};
+    public volatile Runnable onSubmit = () -> {};
 
     private record Retry(Runnable task, Duration delay) {}
 
-    HandDrivenDuties() {
+    public HandDrivenDuties() {
         super(2, runnable -> {
             Thread thread = new Thread(runnable, "background");
             thread.setDaemon(true);
@@ -88,7 +88,7 @@ final class HandDrivenDuties extends ScheduledThreadPoolExecutor {
     }
 
     /** Returns when all that was handed over is done; whether there was any. */
-    boolean awaitIdle() throws InterruptedException {
+    public boolean awaitIdle() throws InterruptedException {
         synchronized (undone) {
             boolean wasBusy = undone[0] > 0;
             while (undone[0] > 0) {
@@ -99,23 +99,23 @@ final class HandDrivenDuties extends ScheduledThreadPoolExecutor {
     }
 
     /** What is scheduled for later waits for {@link #retry}. */
-    void holdRetries() {
+    public void holdRetries() {
         holding = true;
     }
 
     /** Runs what is next to be done later, on this thread, waiting for it to be scheduled; its delay. */
-    Duration retry() throws InterruptedException {
+    public Duration retry() throws InterruptedException {
         Retry next = Objects.requireNonNull(retries.poll(10, TimeUnit.SECONDS), "nothing was scheduled");
         next.task.run();
         return next.delay;
     }
 
-    boolean hasRetry() {
+    public boolean hasRetry() {
         return !retries.isEmpty();
     }
 
     /** Every periodic duty once, in the order in which they were scheduled. */
-    void runAll() {
+    public void runAll() {
         scheduled().forEach(each -> each.duty.run());
     }
 

@@ -18,6 +18,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -32,9 +33,27 @@ public final class InMemoryCluster implements AutoCloseable {
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
     private final UnaryOperator<TestSettings> settings;
 
-    private InMemoryCluster(UnaryOperator<TestSettings> settings) {
+    private final Environment environment;
+
+    /** What the nodes run on. By default, the system clock and the threads of a server. */
+    public interface Environment {
+        default InstantSource clock() {
+            return InstantSource.system();
+        }
+
+        default EngineThreads threads(ThreadPools pools) {
+            return EngineThreads.start(pools);
+        }
+
+        default Executor linkWorkers(Executor workers) {
+            return workers;
+        }
+    }
+
+    private InMemoryCluster(UnaryOperator<TestSettings> settings, Environment environment) {
         this.settings = settings;
-        catalog = new InMemoryVpnCatalog(InstantSource.system());
+        this.environment = environment;
+        catalog = new InMemoryVpnCatalog(environment.clock());
         catalog.owners().ownerSilence(Duration.ofMillis(480));
         catalog.owners().assumeHeartbeats();
     }
@@ -45,7 +64,11 @@ public final class InMemoryCluster implements AutoCloseable {
 
     /** Returns when every node reaches the default VPN and the other nodes. */
     public static InMemoryCluster start(int size, UnaryOperator<TestSettings> settings) {
-        InMemoryCluster cluster = new InMemoryCluster(settings);
+        return start(size, settings, new Environment() {});
+    }
+
+    public static InMemoryCluster start(int size, UnaryOperator<TestSettings> settings, Environment environment) {
+        InMemoryCluster cluster = new InMemoryCluster(settings, environment);
         for (int i = 0; i < size; i++) {
             cluster.add("node" + i, "node" + i);
             cluster.awaitReady();
@@ -143,11 +166,11 @@ public final class InMemoryCluster implements AutoCloseable {
             InMemoryNetwork.Port port = network.port(name);
             EngineBroker engine = EngineBroker.openSoon(
                     () -> database.before(catalog),
-                    EngineThreads.start(pools),
+                    environment.threads(pools),
                     settings.apply(TestSettings.defaults(name).withDutyInterval(Duration.ofMillis(50)))
                             .build(),
-                    InstantSource.system(),
-                    new ClusterMember(port, transactionNodeId));
+                    environment.clock(),
+                    new ClusterMember(port, transactionNodeId, environment::linkWorkers));
             EngineBroker.startFeatures(FeatureHost.of(() -> engine));
             return new Run(engine, port, pools);
         }

@@ -90,7 +90,7 @@ public final class ClusterRoutes implements Routes, Membership {
         this.settings = settings;
         this.clock = clock;
         pools = new ThreadPools(threads);
-        workers = pools.startElastic("link");
+        workers = member.linkWorkers().apply(pools.startElastic("link"));
         timer = pools.start("cluster", 1);
         maintenance = new SerialWork(timer, this::maintain);
         peers = new PeerLinks(settings.node(), member.transactionNodeId());
