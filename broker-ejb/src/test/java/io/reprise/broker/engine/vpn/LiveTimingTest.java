@@ -3,6 +3,7 @@ package io.reprise.broker.engine.vpn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessage;
@@ -221,6 +222,31 @@ class LiveTimingTest {
         assertThat(List.of(update(stream::poll), update(tap::poll)))
                 .extracting(LiveTimingTest::text)
                 .containsOnly("last");
+    }
+
+    @Test
+    void directMessagesBeyondTheLimitAreCountedAsDiscards() {
+        String text = "x".repeat(6_000_000);
+        for (int i = 0; i < 3; i++) {
+            publish(delayed(text, 1_000).retained(false).deliveryMode(DeliveryMode.DIRECT));
+        }
+
+        assertThat(engine.vpn().live().statistics().intakeDiscards()).isEqualTo(1);
+    }
+
+    @Test
+    void aTemporaryTopicKeepsNothingAndDoesNotDisturbRecovery() {
+        publish(retained("first"));
+        TopicName temporary = TopicName.of(
+                engine.vpn().createTemporary(new TemporaryRequest.Topic()).name());
+        publish(Message.to(temporary).text("reply").retained(true));
+        publish(Message.to(temporary).text("reply").retained(true).deliveryMode(DeliveryMode.DIRECT));
+
+        LiveRequest request =
+                LiveRequest.of(List.of(TopicFilter.of(temporary.text())), new LiveStart.AfterMessage(1), "test");
+
+        assertThat(initial(engine.vpn().live().subscribe(request, () -> {}))).containsExactly("complete=false");
+        assertThat(initial(new LiveStart.AfterMessage(1))).containsExactly("complete=true");
     }
 
     @Test
