@@ -19,6 +19,7 @@ import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +70,7 @@ class LiveTimingTest {
     }
 
     private static String text(LiveMessage live) {
-        return new String(live.message().body(), java.nio.charset.StandardCharsets.UTF_8);
+        return new String(live.message().body(), StandardCharsets.UTF_8);
     }
 
     private static <T> T next(Supplier<@Nullable T> source) {

@@ -129,6 +129,12 @@ class SubscribeRightTest {
         assertDenied(
                 () -> broker.redelivery().messages(caller, TOPIC_ENDPOINT, "s").content(1));
         assertDenied(() -> broker.replay().start(caller, TOPIC_ENDPOINT, "s", WHOLE_LOG));
+        assertDenied(() -> broker.replay()
+                .copy(
+                        caller,
+                        engine.administration().replayLog().after(0, 1).get(0).id(),
+                        TOPIC_ENDPOINT,
+                        "s"));
         assertDenied(() -> broker.replay().preview(caller, TOPIC_ENDPOINT, "s", WHOLE_LOG));
         assertDenied(() -> broker.routing().endpoints(caller).removeSubscription(TOPIC_ENDPOINT, "s", topic));
         await().until(() -> bound.endReason().contains("a/>"));
