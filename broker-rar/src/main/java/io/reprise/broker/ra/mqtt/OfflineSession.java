@@ -44,12 +44,11 @@ record OfflineSession(SessionStore store, SessionQueues queues) {
             return;
         }
         store.header().ifPresent(header -> store.will().ifPresent(will -> publish(will, header.owner())));
-        store.requireLock();
         store.subscriptions().stream()
                 .map(Subscription::filter)
                 .filter(MqttFilter::isShared)
                 .forEach(shared -> queues.leave(store, shared));
-        queues.delete(store.id().vpn(), SessionQueues.nameOf(store.id().clientId()));
+        queues.delete(store, SessionQueues.nameOf(store.id().clientId()));
         store.commit(SessionChange.removeAll(store.id().clientId()));
     }
 

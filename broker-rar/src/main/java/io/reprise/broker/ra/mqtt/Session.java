@@ -46,7 +46,7 @@ final class Session implements Executor {
     Session(Sessions sessions, SessionId id) {
         this.sessions = sessions;
         lock = new SessionLock(sessions.context().broker(), id, () -> afterPublishes(this::yieldIfInterrupted));
-        store = new SessionStore(sessions.context().broker(), id, lock::fence);
+        store = new SessionStore(sessions.context().broker(), id, lock);
         offline = new OfflineSession(store, sessions.queues());
         work = new SerialWork(sessions.context().blocking(), this::turn);
     }

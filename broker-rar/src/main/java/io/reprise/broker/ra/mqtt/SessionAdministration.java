@@ -6,14 +6,12 @@ import io.reprise.broker.model.mqtt.MqttSessions;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.function.Function;
 
 /** Shows and deletes sessions for the management API. */
 record SessionAdministration(Sessions sessions) implements MqttSessions.Provider {
     @Override
     public Optional<MqttSessionView> find(String vpn, String clientId) {
-        SessionStore store =
-                new SessionStore(sessions.context().broker(), new SessionId(vpn, clientId), Function.identity());
+        SessionStore store = SessionStore.forReading(sessions.context().broker(), new SessionId(vpn, clientId));
         String queue = SessionQueues.nameOf(clientId);
         return store.header()
                 .map(header -> new MqttSessionView(

@@ -4,6 +4,7 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.ClusterLock;
 import io.reprise.broker.model.vpn.Coordination;
+import io.reprise.broker.model.vpn.QueueChange;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -14,14 +15,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class SessionLock {
     private final Optional<Coordination> cluster;
+    private final Broker broker;
     private final SessionId id;
     private final Runnable interrupted;
     private @Nullable ClusterLock lock;
+
+    /** Outlasts {@link #release}, so that work which finishes late is still fenced. */
+    private @Nullable ClusterLock latest;
+
     private Events events = new Events();
 
     /** @param interrupted runs on any thread when there is a new {@link #interruption} */
     SessionLock(Broker broker, SessionId id, Runnable interrupted) {
         cluster = broker.coordination();
+        this.broker = broker;
         this.id = id;
         this.interrupted = interrupted;
     }
@@ -37,6 +44,7 @@ final class SessionLock {
             lock = cluster.get()
                     .tryLock(id.vpn(), "mqtt/" + id.clientId(), eviction == null ? "" : eviction.name(), events)
                     .orElse(null);
+            latest = lock == null ? latest : lock;
             return lock != null;
         }
         return true;
@@ -50,7 +58,16 @@ final class SessionLock {
 
     /** Keeps a node that has lost the lock from overwriting the records of its successor. */
     WorkUnit fence(WorkUnit unit) {
-        return lock == null ? unit : lock.fence(unit);
+        return latest == null ? unit : latest.fence(unit);
+    }
+
+    /** Does the same for a change of a queue, and blocks until it is durable. */
+    void change(QueueChange change) {
+        if (latest == null) {
+            change.applyTo(broker.routing());
+        } else {
+            latest.change(change);
+        }
     }
 
     void release() {

@@ -14,6 +14,7 @@ import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.ClusterLock;
 import io.reprise.broker.model.vpn.Coordination;
+import io.reprise.broker.model.vpn.QueueChange;
 import io.reprise.broker.ra.wire.WireClient;
 import io.reprise.broker.ra.wire.WireContext;
 import java.security.MessageDigest;
@@ -28,7 +29,8 @@ import java.util.stream.Stream;
 
 /**
  * Creates and deletes the queues of sessions and of shared subscriptions. A record is written before its queue is created and removed
- * after it is deleted, so that a crash leaves no queue without a session. Thread-safe; all methods block.
+ * after it is deleted, so that a crash leaves no queue without a session. The session's lock fences every change. A group's lock
+ * is taken later, so it is held for as long as that one. Thread-safe; all methods block.
  */
 final class SessionQueues {
     private static final int HASH_BYTES = 16;
@@ -72,14 +74,14 @@ final class SessionQueues {
     }
 
     /** Gives the session's own queue exactly these filters, creating it if necessary. */
-    void configure(Client client, Set<TopicFilter> filters) {
+    void configure(Client client, SessionStore store, Set<TopicFilter> filters) {
         String name = nameOf(client.id());
         String vpn = client.vpn().name();
         Optional<EndpointView> queue = find(vpn, name);
         if (queue.isEmpty()) {
-            create(client, name, settings(), List.copyOf(filters));
+            store.lock().change(new QueueChange.Create(client.caller(), name, settings(), List.copyOf(filters)));
         } else if (!filters.equals(Set.copyOf(queue.get().subscriptions()))) {
-            context.broker().routing().setSubscriptions(Caller.management(vpn), name, filters);
+            store.lock().change(new QueueChange.SetSubscriptions(Caller.management(vpn), name, filters));
         }
     }
 
@@ -88,14 +90,15 @@ final class SessionQueues {
         withGroupLock(store.id().vpn(), name, () -> {
             store.commit(store.set(shared));
             if (find(store.id().vpn(), name).isEmpty()) {
-                create(
-                        client,
-                        name,
-                        settings()
-                                .shared()
-                                .with(EndpointAttributes.PERMISSION, Permission.CONSUME)
-                                .with(EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, MEMBER_WINDOW),
-                        shared.filter().filters());
+                store.lock()
+                        .change(new QueueChange.Create(
+                                client.caller(),
+                                name,
+                                settings()
+                                        .shared()
+                                        .with(EndpointAttributes.PERMISSION, Permission.CONSUME)
+                                        .with(EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, MEMBER_WINDOW),
+                                shared.filter().filters()));
             }
         });
     }
@@ -105,15 +108,16 @@ final class SessionQueues {
         String key = SessionStore.SUBSCRIPTION + shared.text();
         withGroupLock(store.id().vpn(), name, () -> {
             if (!store.records().existsElsewhere(store.id().clientId(), key)) {
-                delete(store.id().vpn(), name);
+                delete(store, name);
             }
             store.commit(store.remove(key));
         });
     }
 
-    void delete(String vpn, String name) {
+    void delete(SessionStore store, String name) {
+        String vpn = store.id().vpn();
         if (find(vpn, name).isPresent()) {
-            endpoints(Caller.management(vpn)).deleteEndpoint(EndpointKind.QUEUE, name);
+            store.lock().change(new QueueChange.Delete(Caller.management(vpn), name));
         }
     }
 
@@ -123,10 +127,6 @@ final class SessionQueues {
 
     EndpointAdministration endpoints(Caller caller) {
         return context.broker().routing().endpoints(caller);
-    }
-
-    private void create(Client client, String name, EndpointSettings settings, List<TopicFilter> filters) {
-        endpoints(client.caller()).createEndpoint(EndpointKind.QUEUE, name, settings, filters);
     }
 
     /** A full queue drops new messages, so that an absent subscriber cannot stop the publishers. */

@@ -8,10 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** The durable records of one session. Commits block. Every unit that changes them must pass through the fence. */
-record SessionStore(Broker broker, SessionId id, Function<WorkUnit, WorkUnit> fence) {
+record SessionStore(Broker broker, SessionId id, SessionLock lock) {
     static final String HEADER = "session";
     static final String WILL = "will";
 
@@ -26,6 +25,11 @@ record SessionStore(Broker broker, SessionId id, Function<WorkUnit, WorkUnit> fe
 
     /** Followed by the id of an unfinished delivery. */
     static final String OUTBOUND = "out/";
+
+    /** Returns a store for reading, which takes no lock. */
+    static SessionStore forReading(Broker broker, SessionId id) {
+        return new SessionStore(broker, id, new SessionLock(broker, id, () -> {}));
+    }
 
     SessionRecords records() {
         return broker.administration(id.vpn()).sessionRecords();
@@ -79,11 +83,6 @@ record SessionStore(Broker broker, SessionId id, Function<WorkUnit, WorkUnit> fe
     }
 
     WorkUnit fenced(WorkUnit unit) {
-        return fence.apply(unit);
-    }
-
-    /** Throws if the fence has closed. It precedes the deletion of queues, which is no part of a unit. */
-    void requireLock() {
-        commit(fenced(new WorkUnit()));
+        return lock.fence(unit);
     }
 }

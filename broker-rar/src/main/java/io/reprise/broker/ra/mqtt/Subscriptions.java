@@ -226,7 +226,7 @@ final class Subscriptions {
         if (context.isPersistent()
                 || !filters.isEmpty()
                 || context.queues().find(store.id().vpn(), queue).isPresent()) {
-            context.queues().configure(client, filters);
+            context.queues().configure(client, store, filters);
             sources.bind(Sources.OWN, queue);
         }
     }

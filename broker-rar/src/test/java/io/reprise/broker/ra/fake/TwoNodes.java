@@ -55,6 +55,11 @@ public final class TwoNodes implements AfterEachCallback {
                 .port(protocol);
     }
 
+    /** Starts the node's listeners on a broker that decorates the node's own. */
+    public void listenThrough(int node, Broker decorated) {
+        servers.put(node, listen(decorated));
+    }
+
     private WireServer listen(Broker broker) {
         broker.shared(Credentials.class, Credentials::new)
                 .checkedBy((user, password) -> Optional.of(ClientIdentity.inServer(user)));

@@ -74,7 +74,7 @@ class MqttClusterTest {
         first.connectWith().sessionExpiryInterval(3600).send();
         first.subscribeWith().topicFilter("t").qos(MqttQos.EXACTLY_ONCE).send();
         first.disconnectWith().send();
-        soon().until(() -> !new SessionStore(nodes.node(0).broker(), new SessionId("default", "hive"), unit -> unit)
+        soon().until(() -> !SessionStore.forReading(nodes.node(0).broker(), new SessionId("default", "hive"))
                 .header()
                 .orElseThrow()
                 .isConnected());

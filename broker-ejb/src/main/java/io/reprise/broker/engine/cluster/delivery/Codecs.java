@@ -13,6 +13,7 @@ import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.vpn.QueueChange;
 
 /** The encodings that both ends of a link use. */
 final class Codecs {
@@ -28,6 +29,7 @@ final class Codecs {
     static final ValueCodec<CommitOutcome> OUTCOME = ValueCodec.of(CommitOutcome.class);
     static final ValueCodec<Boolean> FLAG = ValueCodec.of(Boolean.class);
     static final ValueCodec<ConnectionEnd> CONNECTION_END = ValueCodec.of(ConnectionEnd.class);
+    static final ValueCodec<QueueChange> QUEUE_CHANGE = ValueCodec.of(QueueChange.class);
     static final byte[] EMPTY = {};
 
     private Codecs() {}

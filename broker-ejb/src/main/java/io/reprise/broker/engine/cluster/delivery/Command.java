@@ -34,7 +34,8 @@ enum Command {
     CLOSE_TEMPORARY,
     LOCK,
     UNLOCK,
-    TERM;
+    TERM,
+    CHANGE_QUEUE;
 
     private static final Command[] ALL = values();
 

@@ -3,38 +3,41 @@ package io.reprise.broker.engine.cluster.delivery;
 import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.deliver.LockTable;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.ClusterLock;
+import io.reprise.broker.model.vpn.QueueChange;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The locks that the owner holds for one link. Only {@link #close} may run concurrently with other calls; none blocks. */
+/** The locks that the owner holds for one link. Only {@link #close} and {@link #change} may run concurrently with other calls. */
 final class HostedLocks {
     private final Link link;
     private final Broker broker;
     private final HostedResources<ClusterLock> held = new HostedResources<>(ClusterLock::close);
-    private volatile @Nullable LockTable table;
+    private volatile @Nullable EpochLocks epoch;
 
     HostedLocks(Link link, Broker broker) {
         this.link = link;
         this.broker = broker;
     }
 
-    private LockTable table() {
-        LockTable known = table;
+    private EpochLocks epoch() {
+        EpochLocks known = epoch;
         if (known == null) {
-            known = RoutedCoordination.tableOf(broker, link.vpnName());
-            table = known;
+            known = EpochLocks.of(broker, link.vpnName());
+            epoch = known;
         }
         return known;
     }
 
     long term() {
-        return table().term();
+        return epoch().table().term();
     }
 
     boolean tryLock(long id, String name, String demand) {
-        Optional<ClusterLock> lock = table().tryLock(name, demand, new ClusterLock.Holder() {
+        Optional<ClusterLock> lock = epoch().tryLock(name, demand, new ClusterLock.Holder() {
             @Override
             public void lost() {
                 link.send(ServiceId.DELIVERY, Notice.LOCK_LOST.to(id).toByteArray());
@@ -51,12 +54,20 @@ final class HostedLocks {
         return lock.isPresent();
     }
 
+    /** Blocks. The link's locks are released only after its running requests. */
+    void change(long id, QueueChange change) {
+        held.find(id)
+                .orElseThrow(() ->
+                        new BrokerException(ErrorCode.DELIVERY_LOST, "Nothing was changed: the lock has been released"))
+                .change(change);
+    }
+
     void unlock(long id) {
         held.release(id);
     }
 
     void close() {
         held.close();
-        Optional.ofNullable(table).ifPresent(LockTable::linkEnded);
+        Optional.ofNullable(epoch).map(EpochLocks::table).ifPresent(LockTable::linkEnded);
     }
 }

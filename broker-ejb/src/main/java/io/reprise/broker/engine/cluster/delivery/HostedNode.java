@@ -131,6 +131,7 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
                 temporaries.add(id, endpoint);
                 answer.writeString(endpoint.name());
             }
+            case CHANGE_QUEUE -> locks.change(id, Codecs.QUEUE_CHANGE.read(frame));
             case CLOSE_TEMPORARY -> temporaries.release(id);
             default -> throw new MalformedWireException(command + " must be a one-way frame");
         }

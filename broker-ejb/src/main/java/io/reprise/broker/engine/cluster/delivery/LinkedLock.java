@@ -9,6 +9,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.vpn.ClusterLock;
+import io.reprise.broker.model.vpn.QueueChange;
 import java.util.Optional;
 
 /** A lock that the owner holds for this node. Thread-safe. */
@@ -27,6 +28,11 @@ record LinkedLock(LinkedOwner owner, long id, ClusterLock.Holder holder) impleme
     @Override
     public WorkUnit fence(WorkUnit unit) {
         return unit.acknowledge(new LinkFence(owner));
+    }
+
+    @Override
+    public void change(QueueChange change) {
+        var unused = owner.call(Codecs.QUEUE_CHANGE.write(Command.CHANGE_QUEUE.to(id), change));
     }
 
     @Override

@@ -1,0 +1,78 @@
+package io.reprise.broker.engine.cluster.delivery;
+
+import io.reprise.broker.engine.access.ClientAccesses;
+import io.reprise.broker.engine.client.Clients;
+import io.reprise.broker.engine.commit.CommitCounters;
+import io.reprise.broker.engine.deliver.LockTable;
+import io.reprise.broker.engine.feature.CallScope;
+import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.feature.LocalVpn;
+import io.reprise.broker.engine.feature.VpnEpoch;
+import io.reprise.broker.engine.routing.RoutingService;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.ClusterLock;
+import io.reprise.broker.model.vpn.QueueChange;
+import java.util.Optional;
+
+/** The locks of one ownership epoch at its owner. As a {@link LocalVpn} it never moves on to a later epoch. Thread-safe. */
+record EpochLocks(LocalVpn vpnOfNode, VpnEpoch tenure) implements LocalVpn {
+    static EpochLocks of(Broker local, String vpnName) {
+        CallScope scope = FeatureHost.of(() -> local).scope(Caller.management(vpnName));
+        return new EpochLocks(scope.vpn(), scope.epoch());
+    }
+
+    LockTable table() {
+        return tenure.core().dispatch().locks();
+    }
+
+    Optional<ClusterLock> tryLock(String name, String demand, ClusterLock.Holder holder) {
+        return table().tryLock(name, demand, holder).map(held -> new Lock(this, held));
+    }
+
+    private record Lock(EpochLocks epoch, ClusterLock held) implements ClusterLock {
+        @Override
+        public WorkUnit fence(WorkUnit unit) {
+            return held.fence(unit);
+        }
+
+        /** The committer of an ended epoch refuses the change. */
+        @Override
+        public void change(QueueChange change) {
+            RoutingService routing = new RoutingService();
+            routing.start(new FeatureHost(vpnName -> epoch));
+            change.applyTo(routing);
+        }
+
+        @Override
+        public void close() {
+            held.close();
+        }
+    }
+
+    @Override
+    public VpnEpoch tenureOrNull() {
+        return tenure;
+    }
+
+    @Override
+    public String vpn() {
+        return vpnOfNode.vpn();
+    }
+
+    @Override
+    public Clients clients() {
+        return vpnOfNode.clients();
+    }
+
+    @Override
+    public ClientAccesses accesses() {
+        return vpnOfNode.accesses();
+    }
+
+    @Override
+    public CommitCounters counters() {
+        return vpnOfNode.counters();
+    }
+}
