@@ -154,6 +154,11 @@ public final class Database implements VpnCatalog {
     }
 
     @Override
+    public Optional<VpnStore> rehearseTakeover() {
+        return Optional.of(opening.rehearse());
+    }
+
+    @Override
     public OwnerTable owners() {
         return owners;
     }

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The store of one VPN in one epoch: hands each question to the class that answers it. */
-final class JpaVpnStore implements VpnStore {
+class JpaVpnStore implements VpnStore {
     private final SlotMark opening;
     private final String vpn;
     private final Sessions sessions;

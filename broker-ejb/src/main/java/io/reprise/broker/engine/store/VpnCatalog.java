@@ -60,4 +60,12 @@ public interface VpnCatalog extends AutoCloseable {
     /** The stores given out are to be closed before. */
     @Override
     void close();
+
+    /**
+     * Runs the statements of a takeover without any lasting effect, and returns the store of an empty VPN that does not exist and keeps
+     * nothing. Empty if there is nothing to warm up. Blocks.
+     */
+    default Optional<VpnStore> rehearseTakeover() {
+        return Optional.empty();
+    }
 }

@@ -5,6 +5,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.store.VpnOwner;
+import io.reprise.broker.model.vpn.Broker;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Set;
@@ -78,6 +79,20 @@ final class VpnOpening {
             connection.close(unused -> {});
             throw DatabaseFailures.translated(failure);
         }
+    }
+
+    /** Implements {@link VpnCatalog#rehearseTakeover}. The name is not a valid one, so no row of a real VPN is locked. */
+    VpnStore rehearse() {
+        String vpn = "*warm-up-" + Long.toHexString(Origins.random());
+        SlotMark opening = RehearsalStore.rolledBack(sessions, session -> {
+            session.doWork(SchemaMigration::requireSupported);
+            LogEntry entry = new Takeover(session, vpn, "").take();
+            keepCheckpointAhead(session, entry);
+            return SlotMark.of(entry);
+        });
+        rows.require(Broker.DEFAULT_VPN);
+        OwnerWrites writes = new OwnerWrites(sessions, vpn, opening, StoreStatus.UNMONITORED);
+        return new RehearsalStore(writes, openings(vpn), sessions, new PinnedLink(dataSource, factory, vpn));
     }
 
     private VpnStore store(OwnerWrites writes, PinnedLink link, Liveness liveness) throws SQLException {

@@ -331,6 +331,9 @@ public final class EngineBroker implements Broker {
             connectSoon(RETRY_MILLIS);
             return;
         }
+        if (routes != null) {
+            vpns.warmUp(); // before the node joins, and can be chosen as an owner
+        }
         joinAndOpen(others);
     }
 
@@ -344,6 +347,9 @@ public final class EngineBroker implements Broker {
         life(DEFAULT_VPN).tryOpen();
         others.forEach(life -> life.openSoon(0));
         watchVpns();
+        if (vpns.isStandby()) {
+            vpns.warmUp();
+        }
     }
 
     VpnCatalog connected() {

@@ -153,6 +153,11 @@ final class EngineVpns {
         });
     }
 
+    /** Prepares this server for its first takeover. Blocks. */
+    void warmUp() {
+        TakeoverWarmUp.run(database.get(), parts);
+    }
+
     /** Takes a VPN in, not opened yet; null if it is known already, and opened by whoever took it in. */
     @Nullable
     VpnLife enter(String name) {
@@ -235,7 +240,7 @@ final class EngineVpns {
         }
     }
 
-    private boolean isStandby() {
+    boolean isStandby() {
         VpnLife first = find(Broker.DEFAULT_VPN);
         return !ownership.isClustered() && first != null && first.isServedElsewhere();
     }

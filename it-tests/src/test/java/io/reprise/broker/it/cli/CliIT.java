@@ -48,6 +48,8 @@ class CliIT {
         eventually(() -> assertThat(operator.run("status").ok()).startsWith("Reprise is UP."));
         assertThat(operator.run("nodes").ok())
                 .containsPattern("(?s)\\n(\\S+) +standalone +true .*\\ndefault +\\1 +ACTIVE");
+        assertThat(operator.run("nodes rebalance").ok()).contains("spread evenly");
+        assertThat(operator.run("nodes hand-over node2").err()).contains("not a node of a cluster");
         eventually(() -> assertThat(operator.run("queue list").ok()).containsPattern("payments .* 1 message failed"));
         assertThat(cli.run("dead list payments").ok())
                 .contains("redelivery", "java.lang.IllegalStateException: The ledger is offline");

@@ -148,9 +148,8 @@ public final class Links implements Transport.Listener {
             case DATA -> link.received(in);
             case END -> link.endedByPeer(in.readString(), in.readVarLong());
             case WELCOME -> {
-                // An owner of an earlier version does not send the last field.
                 var terms = new ClusterLink.Terms(
-                        NodeIdentity.read(in), in.readVarLong(), in.readVarLong(), in.hasMore() && in.readByte() == 1);
+                        NodeIdentity.read(in), in.readVarLong(), in.readVarLong(), in.readByte() == 1);
                 link.establish(terms, services.apply(link.vpnName()), service -> service.atCaller(link));
                 changed.run();
             }

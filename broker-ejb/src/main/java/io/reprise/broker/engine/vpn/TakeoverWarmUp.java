@@ -1,0 +1,100 @@
+package io.reprise.broker.engine.vpn;
+
+import io.reprise.broker.engine.commit.CommitCounters;
+import io.reprise.broker.engine.commit.CommitListener;
+import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.store.VpnCatalog;
+import io.reprise.broker.engine.store.VpnStore;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Routing;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+
+/**
+ * Opens and uses a VPN that does not exist, so that a real takeover finds its classes loaded and its queries translated. On a busy machine
+ * these take several times as long as the takeover itself.
+ */
+final class TakeoverWarmUp {
+    private static final System.Logger LOG = SafeLogger.of(TakeoverWarmUp.class);
+    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final String NAME = "warm-up";
+
+    private TakeoverWarmUp() {}
+
+    /** Blocks. A failure only makes the first takeover slower, so it is logged and not thrown. */
+    static void run(VpnCatalog database, Tenure.EngineParts parts) {
+        try {
+            database.rehearseTakeover().ifPresent(store -> serve(store, parts));
+        } catch (RuntimeException e) {
+            LOG.log(System.Logger.Level.WARNING, "The warm-up failed, so the first takeover may be slow: " + e);
+        }
+    }
+
+    private static void serve(VpnStore store, Tenure.EngineParts parts) {
+        Map<String, VpnLife> vpns = new ConcurrentHashMap<>();
+        FeatureHost features = new FeatureHost(name -> Objects.requireNonNull(vpns.get(name)));
+        EngineBroker.startFeatures(features);
+        VpnLife life = new VpnLife(
+                store.vpn(),
+                () -> store,
+                new Tenure.EngineParts(
+                        withoutBackgroundTasks(parts.threads()), parts.settings(), parts.clock(), features),
+                new CommitCounters(),
+                CommitListener.NONE);
+        vpns.put(store.vpn(), life);
+        try {
+            life.openNow();
+            passMessages(features.instance(Routing.class), Caller.management(store.vpn()));
+        } finally {
+            life.stop(LIMIT);
+        }
+    }
+
+    /** The tasks are scheduled on a pool that never gets a thread, because their writes would fail. */
+    private static EngineThreads withoutBackgroundTasks(EngineThreads threads) {
+        return new EngineThreads(
+                threads.committers(),
+                new ScheduledThreadPoolExecutor(0, task -> null),
+                threads.wakeUps(),
+                threads.timer(),
+                threads.ownership(),
+                threads.alarms());
+    }
+
+    private static void passMessages(Routing routing, Caller caller) {
+        routing.endpoints(caller)
+                .createEndpoint(
+                        EndpointKind.QUEUE,
+                        NAME,
+                        EndpointSettings.clientCreated(EndpointKind.QUEUE),
+                        List.of(TopicFilter.of(NAME)));
+        MessageVpn vpn = routing.connect(caller);
+        Message message = Message.to(TopicName.of(NAME)).text(NAME).build();
+        vpn.commit(WorkUnit.publishing(message)).orThrow();
+        try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, NAME, NAME));
+                DeliverySession session = flow.openSession()) {
+            Delivery delivery = Objects.requireNonNull(session.receive(LIMIT), "no delivery");
+            BranchId branch = new BranchId(1, new byte[1], new byte[1]);
+            vpn.prepare(branch, WorkUnit.acknowledging(delivery).publish(message))
+                    .orThrow();
+            vpn.commitPrepared(branch).orThrow();
+        }
+    }
+}
