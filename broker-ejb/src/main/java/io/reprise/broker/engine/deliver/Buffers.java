@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The messages that are sent ahead to sessions: taken from the free ones, not presented, not read, uncounted [spec 4.3]. They
@@ -146,6 +147,10 @@ final class Buffers {
     /** Whether it is ahead for a session. */
     boolean contains(long msgId) {
         return buffers.values().stream().anyMatch(buffer -> buffer.contains(msgId));
+    }
+
+    Stream<Long> ids() {
+        return buffers.values().stream().flatMap(Set::stream);
     }
 
     int sizeOf(EngineSession session) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -184,6 +185,13 @@ final class Claims {
         claim.session.flow().gaveUp();
         returned |= claim.session.flow().isClosed(); // all sessions of a standby may start now
         return true;
+    }
+
+    /** The ids of those that are still being read. */
+    Stream<Long> unread() {
+        return inFlight.entrySet().stream()
+                .filter(claim -> claim.getValue().delivery == null)
+                .map(Map.Entry::getKey);
     }
 
     /** Those that application code has. */

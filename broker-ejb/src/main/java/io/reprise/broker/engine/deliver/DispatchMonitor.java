@@ -22,7 +22,7 @@ final class DispatchMonitor {
     private final BoundFlows flows = new BoundFlows(traffic);
     private final WaitingSessions waiting = new WaitingSessions();
     private final DispatchCounters counters = new DispatchCounters();
-    private MessagePlaces places;
+    private volatile MessagePlaces places;
     private volatile EndpointConfig config;
     private volatile LiveBacklogs backlogs = LiveBacklogs.FIRST;
 
@@ -54,6 +54,11 @@ final class DispatchMonitor {
     /** What names a message on this endpoint; any thread, at once. */
     AckRef ref(long msgId, int sizeBytes) {
         return new AckRef(config.id(), backlogs.generationOf(msgId), msgId, sizeBytes);
+    }
+
+    /** See {@link FreeMessages#hasPriorities}; any thread, at once. */
+    boolean hasPriorities() {
+        return places.free().hasPriorities();
     }
 
     // ---- under the monitor ----
@@ -143,7 +148,7 @@ final class DispatchMonitor {
         if (waiting.isEmpty() || !places.hasAny()) {
             return List.of();
         }
-        EngineSession next = waiting.signalFirst(session -> mayTake(session) && places.hasAnyFor(session));
+        EngineSession next = waiting.signalFirst(session -> places.hasAnyFor(session) && mayTake(session));
         return next == null ? List.of() : List.of(next);
     }
 

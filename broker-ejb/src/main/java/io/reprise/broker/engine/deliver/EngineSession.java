@@ -239,7 +239,7 @@ final class EngineSession implements DeliverySession {
     /** Reads a claimed message; null if it is damaged, or was taken away meanwhile. */
     private @Nullable StoredContent read(long msgId) {
         try {
-            StoredContent stored = dispatch.context().reader().read(msgId);
+            StoredContent stored = handOver.read(msgId);
             if (stored == null) {
                 hold(msgId, "message " + msgId + " is on " + dispatch.config().label() + " but not in the log", null);
             }

@@ -2,10 +2,12 @@ package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.collection.LaneBounds;
 import io.reprise.broker.engine.collection.PackedMap;
+import io.reprise.broker.engine.collection.PackedTable;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.model.message.Message;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.LongIterator;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
@@ -22,8 +24,8 @@ final class FreeMessages {
     private final List<Roaring64Bitmap[]> partitions = new ArrayList<>(List.<Roaring64Bitmap[]>of(empty()));
     /** The lanes of those that are not free; that of the default priority in partition 0 is what most have, and is not kept. */
     private final PackedMap lanes = new PackedMap();
-    /** Told of every message that becomes free. */
-    private final List<SelectorScan> scans = new ArrayList<>(0);
+
+    private final SelectorRouter router = new SelectorRouter(this);
 
     /** Free messages that no session may take yet; see {@link BlockedKeys}. Their lanes are in {@link #lanes}. */
     private final PackedMap parked = new PackedMap();
@@ -35,6 +37,7 @@ final class FreeMessages {
     private final LaneBounds bounds = new LaneBounds();
 
     private @Nullable IdIndex index;
+    private volatile boolean hasPriorities;
 
     FreeMessages(Partitions owners) {
         this.owners = owners;
@@ -62,15 +65,44 @@ final class FreeMessages {
     }
 
     void watch(SelectorScan scan) {
-        scans.add(scan);
+        router.add(scan);
     }
 
     void unwatch(SelectorScan scan) {
-        scans.remove(scan);
+        router.remove(scan);
     }
 
     boolean isWatched() {
-        return !scans.isEmpty();
+        return router.isUsed();
+    }
+
+    SelectorRouter router() {
+        return router;
+    }
+
+    /** Returns the lower of two ids, either of which may be {@link #NONE}. */
+    static long earlier(long one, long other) {
+        return one == NONE || (other != NONE && other < one) ? other : one;
+    }
+
+    /** Returns the first free message of a priority in a table of priorities and ids, and removes the rows before it. */
+    long firstFreeOf(PackedTable table, int priority) {
+        while (!table.isEmpty()) {
+            long[] row = table.higher(priority, NONE);
+            if (row == null || row[0] != priority) {
+                break;
+            }
+            if (contains(priority, row[1])) {
+                return row[1];
+            }
+            table.remove(row);
+        }
+        return NONE;
+    }
+
+    /** Of an endpoint without partitions, the last of that priority; {@link #NONE} if there is none. */
+    long last(int priority) {
+        return hasAny(priority) ? ids(priority).last() : NONE;
     }
 
     /** @param lane its priority and its partition are what counts */
@@ -80,14 +112,15 @@ final class FreeMessages {
             partitions.add(empty());
         }
         int priority = Lanes.priority(lane);
+        if (priority != Message.DEFAULT_PRIORITY && !hasPriorities) {
+            hasPriorities = true;
+        }
         ids(lane).addLong(msgId);
         changed(Lanes.ofPartition(priority, partition));
         if (index != null) {
             index.freed(priority, msgId);
         }
-        for (SelectorScan scan : scans) {
-            scan.free(priority, msgId);
-        }
+        router.freed(priority, msgId);
     }
 
     /** One that is not free now, but may become so. */
@@ -138,6 +171,28 @@ final class FreeMessages {
         }
         LongIterator ids = partitions.get(0)[priority].getLongIteratorFrom(msgId + 1);
         return ids.hasNext() ? ids.next() : NONE;
+    }
+
+    /** Whether a message has had another priority than the default, so that delivery may not follow the log. Any thread. */
+    boolean hasPriorities() {
+        return hasPriorities;
+    }
+
+    /** Returns about {@code max} free messages that follow one in its priority, in order, with an equal share for each partition. */
+    Stream<Long> following(long msgId, int max) {
+        int priority = Lanes.priority(lane(msgId));
+        List<Roaring64Bitmap> used = partitions.stream()
+                .map(free -> free[priority])
+                .filter(ids -> !ids.isEmpty())
+                .toList();
+        List<Long> found = new ArrayList<>();
+        for (Roaring64Bitmap ids : used) {
+            LongIterator next = ids.getLongIteratorFrom(msgId + 1);
+            for (int left = Math.max(1, max / used.size()); left > 0 && next.hasNext(); left--) {
+                found.add(next.next());
+            }
+        }
+        return found.stream().sorted();
     }
 
     /** Whether the message is free in this lane. In partition 0, a priority is also a lane. */
@@ -200,10 +255,7 @@ final class FreeMessages {
     /** The lowest id of all priorities; {@link #NONE} if there is none. */
     long oldest() {
         if (owners.areUsed()) {
-            long first = bounds.first();
-            return parked.firstKey()
-                    .filter(msgId -> first == NONE || msgId < first)
-                    .orElse(first);
+            return earlier(bounds.first(), parked.firstKey().orElse(NONE));
         }
         long oldest = NONE;
         for (Roaring64Bitmap ids : partitions.get(0)) {

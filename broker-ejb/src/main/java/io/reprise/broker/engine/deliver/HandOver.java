@@ -1,7 +1,10 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.model.message.Message;
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a message of an endpoint gets to a session and back: claimed, read, taken, presented, given back. Sessions call it, on their own
@@ -46,31 +49,57 @@ final class HandOver {
     }
 
     /**
-     * The next free message that the selector of a session has not seen; {@link FreeMessages#NONE} if there is none for it now. It
-     * stays free for everybody.
+     * The next free message that the selector of a session has not seen; null if there is none for it now. It stays free for
+     * everybody.
      */
-    long peek(EngineSession session, SelectorScan scan) {
+    SelectorScan.@Nullable Step peek(EngineSession session, SelectorScan scan) {
         synchronized (monitor) {
             monitor.waiting().looks(session);
-            return monitor.mayTake(session) ? scan.next(monitor.places().free()) : FreeMessages.NONE;
+            return monitor.mayTake(session) ? scan.next(monitor.places().free()) : null;
+        }
+    }
+
+    /** What the result of matching a message against all selectors depends on. */
+    record Routing(SelectorRouter.Selectors selectors, int attempts) {}
+
+    Routing routing(long msgId) {
+        synchronized (monitor) {
+            return new Routing(
+                    monitor.places().free().router().selectors(),
+                    monitor.places().attempts(msgId));
+        }
+    }
+
+    /** Gives a message to the scans that it matches, and wakes one of their sessions. An outdated result is ignored. */
+    void route(EngineSession session, SelectorScan.Step step, Routing routing, Collection<SelectorScan> matching) {
+        EngineSession woken = null;
+        synchronized (monitor) {
+            boolean routed = routing.equals(routing(step.msgId()))
+                    && monitor.places().free().router().route(step.priority(), step.msgId(), matching);
+            if (routed
+                    && !matching.isEmpty()
+                    && !matching.contains(session.flow().scan())) {
+                woken = monitor.waiting()
+                        .signalFirst(other -> other.flow().scan() != null
+                                && matching.contains(other.flow().scan())
+                                && monitor.mayTake(other));
+            }
+        }
+        if (woken != null) {
+            woken.signal();
         }
     }
 
     /** Takes a message that the session's selector wants; false if somebody else has it, or the session may take none now. */
     boolean claimWanted(EngineSession session, SelectorScan scan, long msgId) {
-        List<EngineSession> woken;
-        synchronized (monitor) {
-            if (monitor.mayTake(session)) {
-                if (!monitor.places().remote().isWithheld(session, msgId)) {
-                    return monitor.places().claimFree(session, msgId);
-                }
-            } else {
+        return monitor.tryChange(() -> {
+            if (!monitor.mayTake(session)) {
                 scan.lookAgain(monitor.places().free(), msgId);
+                return false;
             }
-            woken = monitor.woken();
-        }
-        woken.forEach(EngineSession::signal);
-        return false;
+            return !monitor.places().remote().isWithheld(session, msgId)
+                    && monitor.places().claimFree(session, msgId);
+        });
     }
 
     /** Adds a peeked message to the {@link IdIndex}. */
@@ -120,6 +149,30 @@ final class HandOver {
     }
 
     // ---- taking ----
+
+    /** Reads a message for delivery; see {@link MessageReader#read(long)}. */
+    @Nullable
+    StoredContent read(long msgId) {
+        MessageReader reader = monitor.context().reader();
+        StoredContent stored = monitor.hasPriorities()
+                ? reader.scattered().read(monitor.config().id(), msgId, () -> upcoming(msgId))
+                : null;
+        return stored == null ? reader.read(msgId) : stored;
+    }
+
+    /** The messages that sessions have reserved and not read, and the free ones that follow this one in its priority. */
+    private List<Long> upcoming(long msgId) {
+        synchronized (monitor) {
+            MessagePlaces places = monitor.places();
+            return Stream.of(
+                            places.claims().unread(),
+                            places.buffers().ids(),
+                            places.free().following(msgId, ScatteredReader.MAX_MESSAGES))
+                    .flatMap(ids -> ids)
+                    .limit(ScatteredReader.MAX_MESSAGES)
+                    .toList();
+        }
+    }
 
     KeyGate keyGate() {
         return keyGate;

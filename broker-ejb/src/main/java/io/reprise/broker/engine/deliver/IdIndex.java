@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.engine.deliver.FreeMessages.earlier;
+
 import io.reprise.broker.engine.collection.PackedTable;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.model.message.Message;
@@ -164,10 +166,6 @@ final class IdIndex {
 
     private boolean contains(long msgId) {
         return hashesOf.get(msgId) != null;
-    }
-
-    private static long earlier(long one, long other) {
-        return one == NONE || (other != NONE && other < one) ? other : one;
     }
 
     private static long key(int priority, long hash) {

@@ -31,6 +31,7 @@ public final class MessageReader {
     private final OneLoad<Long, @Nullable LoadedEntry> loads = new OneLoad<>();
     private final OneLoad<Long, @Nullable LoadedEntry> bodyLoads = new OneLoad<>();
     private final UploadBlocks uploads;
+    private final ScatteredReader scattered;
 
     /**
      * @param cacheBytes how much the caches may hold together: three quarters entries, one quarter large content
@@ -40,6 +41,11 @@ public final class MessageReader {
         this.index = index;
         this.cache = new EntryCache(cacheBytes - cacheBytes / 4);
         this.uploads = new UploadBlocks(store, cacheBytes / 4);
+        this.scattered = new ScatteredReader(store, index, cache);
+    }
+
+    ScatteredReader scattered() {
+        return scattered;
     }
 
     /** Charges the caches to a budget, until {@link #close}. Call it before the first read. */
@@ -222,7 +228,7 @@ public final class MessageReader {
         return new LoadedEntry(directory(entry), Objects.requireNonNullElse(entry.body(), NO_BODY));
     }
 
-    private static List<MessageSlot> directory(LogEntry entry) {
+    static List<MessageSlot> directory(LogEntry entry) {
         if (!EntryCodec.isIntact(entry.head())) {
             LOG.log(
                     System.Logger.Level.ERROR,

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.deliver.SelectorScan.Action;
+import io.reprise.broker.engine.deliver.SelectorScan.Step;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.error.BrokerException;
@@ -7,6 +9,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
+import java.util.Collection;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,44 +40,67 @@ final class SelectiveClaim {
      */
     long claim(BooleanSupplier timedOut) {
         for (long read = 0; !session.isOver() && (read < MIN_MESSAGES || !timedOut.getAsBoolean()); read++) {
-            long msgId = dispatch.handOver().peek(session, scan);
-            if (msgId == FreeMessages.NONE) {
-                if (scan.usesIndex()) {
-                    // The index may have excluded the message since this session was signalled for it.
-                    dispatch.handOver().passOn();
-                }
-                return FreeMessages.NONE;
+            Step step = dispatch.handOver().peek(session, scan);
+            if (step == null) {
+                break;
             }
-            if (!isWanted(msgId)) {
+            boolean wanted = step.action() == Action.ROUTE ? route(step) : isWanted(step);
+            if (wanted && step.action() == Action.ROUTE) {
+                read--; // taking it is part of this read
+            } else if (wanted && dispatch.handOver().claimWanted(session, scan, step.msgId())) {
+                return step.msgId();
+            } else if (step.action() == Action.TEST) {
                 dispatch.handOver().passOn();
-            } else if (dispatch.handOver().claimWanted(session, scan, msgId)) {
-                return msgId;
             }
         }
+        dispatch.handOver().passOn();
         return FreeMessages.NONE;
     }
 
-    /** One that is gone or damaged counts as wanted: who takes it finds out, and holds it [LOG.md L11]. */
-    private boolean isWanted(long msgId) {
-        Read read = read(msgId);
-        if (read != null && scan.usesIndex()) {
-            dispatch.handOver().index(msgId, read.message());
+    /** Matches a message against all selectors of the endpoint, and returns whether this one is among the matches. */
+    private boolean route(Step step) {
+        Read read = read(step);
+        HandOver.Routing routing = dispatch.handOver().routing(step.msgId());
+        if (read != null && routing.selectors().useIdIndex()) {
+            dispatch.handOver().index(step.msgId(), read.message());
         }
-        return read == null || scan.selector().matches(read.message(), dispatch.attempts(msgId) + 1, read.death());
+        Collection<SelectorScan> matching = read == null
+                ? routing.selectors().all()
+                : routing.selectors().index().matching(read.message(), routing.attempts() + 1, read.death());
+        dispatch.handOver().route(session, step, routing, matching);
+        return matching.contains(scan);
+    }
+
+    private boolean isWanted(Step step) {
+        int attempts = dispatch.attempts(step.msgId());
+        if (step.action() == Action.TAKE && attempts == 0) {
+            return true; // only JMSXDeliveryCount can have changed since it was routed
+        }
+        Read read = read(step);
+        if (read != null && scan.usesIndex()) {
+            dispatch.handOver().index(step.msgId(), read.message());
+        }
+        return read == null || scan.selector().matches(read.message(), attempts + 1, read.death());
     }
 
     /** What a selector looks at. */
     private record Read(Message message, @Nullable DeadLetter death) {}
 
-    private @Nullable Read read(long msgId) {
+    /** Returns null if the message is gone or damaged. It then counts as wanted: the session that takes it holds it [LOG.md L11]. */
+    private @Nullable Read read(Step step) {
+        long msgId = step.msgId();
         try {
-            StoredContent stored = dispatch.context().reader().read(msgId);
+            StoredContent stored = dispatch.handOver().read(msgId);
             return stored == null
                     ? null
                     : new Read(
                             MessageCodec.decode(stored.content()), stored.slot().deadLetter());
         } catch (StoreUnavailableException e) {
-            dispatch.handOver().lookAgain(scan, msgId);
+            if (step.action() == Action.ROUTE) {
+                dispatch.handOver().passOn();
+            } else {
+                dispatch.handOver().lookAgain(scan, msgId);
+            }
             throw new BrokerException(
                     ErrorCode.DATABASE_UNAVAILABLE,
                     "message " + msgId + " on " + dispatch.config().label() + " could not be read for selector \""

@@ -4,25 +4,51 @@ import io.reprise.broker.engine.collection.PackedTable;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.selector.Selector;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
- * How far the selector of one flow has looked through a backlog [LOG.md L14]: of each priority a position, and what came to lie at
- * or below it since. All else at or below it is known not to match, so that a backlog that nobody wants is read once, not at each
- * receive. Looking takes nothing from anybody. Not thread-safe: guarded by its {@link DispatchMonitor}.
+ * Finds the next message for the selector of one flow [LOG.md L14]. Most come from the {@link SelectorRouter}. The scan makes its own
+ * pass only through the messages that the router had passed before the flow was bound. Looking takes nothing from other consumers.
+ * Guarded by the {@link DispatchMonitor}.
  */
 final class SelectorScan {
+    private static final long NONE = FreeMessages.NONE;
+
+    /** What a session must do with a message. */
+    enum Action {
+        /** Read it for all selectors. */
+        ROUTE,
+        /** Read it for its own selector. */
+        TEST,
+        /** Take it; it matched when it was routed. */
+        TAKE
+    }
+
+    record Step(Action action, int priority, long msgId) {}
+
     private final Selector selector;
-    private final long[] lookedTo = new long[Lanes.PRIORITIES];
-    /** Of each priority: free again, or never before, at or below the position; may hold what is free no more. */
-    private final PackedTable again = new PackedTable(2);
 
     /** Hashes of the ids that the selector requires; empty if it cannot use the {@link IdIndex}. */
     private final long[] hashes;
 
+    /** Per priority: the own pass continues after this message. */
+    private final long[] lookedTo = new long[Lanes.PRIORITIES];
+
+    /** Per priority: the own pass ends with this message. */
+    private final long[] ownTo = new long[Lanes.PRIORITIES];
+
+    /** Priority and id of the routed matches. May hold messages that are no longer free. */
+    private final PackedTable matches = new PackedTable(2);
+
+    /** Priority and id of messages that the own pass could not read or take. At most one per session. */
+    private final PackedTable undecided = new PackedTable(2);
+
+    /** Whether only the router can have more for it. Keeps the search for a session to wake cheap. */
+    private boolean exhausted;
+
     SelectorScan(Selector selector) {
         this.selector = selector;
         this.hashes = IdIndex.hashes(selector.requiredIds());
-        Arrays.fill(lookedTo, FreeMessages.NONE);
     }
 
     boolean usesIndex() {
@@ -33,71 +59,97 @@ final class SelectorScan {
         return selector;
     }
 
-    /** A message became free. */
-    void free(int priority, long msgId) {
-        if (msgId <= lookedTo[priority]) {
-            again.put(priority, msgId);
-        }
+    /** Starts a new own pass, up to the router's position. */
+    void restart(long[] routerPosition) {
+        Arrays.fill(lookedTo, NONE);
+        undecided.clear();
+        dropMatches(routerPosition);
     }
 
-    /** The next to be looked at, which from now on counts as seen; {@link FreeMessages#NONE} if there is none. */
-    long next(FreeMessages free) {
-        for (int priority = Lanes.PRIORITIES - 1; priority >= 0; priority--) {
-            long msgId = peek(free, priority);
-            if (msgId != FreeMessages.NONE) {
-                pass(priority, msgId);
-                return msgId;
+    /** Frees the memory of the routed matches. The own pass finds them again. */
+    void dropMatches(long[] routerPosition) {
+        for (int priority = 0; priority < Lanes.PRIORITIES; priority++) {
+            long[] first = matches.higher(priority, NONE);
+            if (first != null && first[0] == priority) {
+                lookedTo[priority] = Math.min(lookedTo[priority], first[1] - 1);
+            }
+            ownTo[priority] = routerPosition[priority];
+        }
+        matches.clear();
+        exhausted = false;
+    }
+
+    /** Adds a routed match, and returns how many the scan holds. */
+    int match(FreeMessages free, int priority, long msgId) {
+        free.firstFreeOf(matches, priority); // an idle consumer must not collect what others have consumed
+        matches.put(priority, msgId);
+        exhausted = false;
+        return matches.size();
+    }
+
+    /** Returns the next step, or null. Unless it is {@link Action#ROUTE}, its message counts as seen from now on. */
+    @Nullable
+    Step next(FreeMessages free) {
+        Step step = peek(free);
+        if (step != null && step.action() != Action.ROUTE) {
+            boolean listed = matches.remove(step.priority(), step.msgId()) != null;
+            listed |= undecided.remove(step.priority(), step.msgId()) != null;
+            if (!listed) {
+                lookedTo[step.priority()] = step.msgId();
             }
         }
-        return FreeMessages.NONE;
+        return step;
     }
 
     boolean hasNext(FreeMessages free) {
-        for (int priority = Lanes.PRIORITIES - 1; priority >= 0; priority--) {
-            if (peek(free, priority) != FreeMessages.NONE) {
-                return true;
-            }
-        }
-        return false;
+        return peek(free) != null;
     }
 
-    /** It was not decided whether it matches. If it is not free now, it will be looked at when it is. */
+    /** The session did not decide on a message. If it is not free now, it is routed when it returns. */
     void lookAgain(FreeMessages free, long msgId) {
         for (int priority = 0; priority < Lanes.PRIORITIES; priority++) {
             if (free.contains(priority, msgId)) {
-                again.put(priority, msgId);
+                undecided.put(priority, msgId);
+                exhausted = false;
             }
         }
     }
 
-    /** Returns the next message that must be read, passing those that are not free or that the index excludes. */
-    private long peek(FreeMessages free, int priority) {
-        long msgId = candidate(free, priority);
-        while (msgId != FreeMessages.NONE
-                && (!free.contains(priority, msgId)
-                        || (usesIndex() && free.index().excludes(hashes, msgId)))) {
-            pass(priority, msgId);
-            msgId = candidate(free, priority);
+    private @Nullable Step peek(FreeMessages free) {
+        if (exhausted && free.router().isIdle()) {
+            return null;
         }
-        return msgId;
+        for (int priority = Lanes.PRIORITIES - 1; priority >= 0; priority--) {
+            long unrouted = free.router().next(priority);
+            long matched = exhausted ? NONE : free.firstFreeOf(matches, priority);
+            long untested = exhausted
+                    ? NONE
+                    : FreeMessages.earlier(free.firstFreeOf(undecided, priority), nextOwn(free, priority));
+            long first = FreeMessages.earlier(unrouted, FreeMessages.earlier(matched, untested));
+            if (first != NONE) {
+                Action own = first == matched ? Action.TAKE : Action.TEST;
+                return new Step(first == unrouted ? Action.ROUTE : own, priority, first);
+            }
+        }
+        exhausted = true;
+        return null;
     }
 
-    private long candidate(FreeMessages free, int priority) {
-        long[] returned = again.isEmpty() ? null : again.higher(priority, FreeMessages.NONE);
-        if (returned != null && returned[0] == priority) {
-            return returned[1];
+    /** Returns the next message of the own pass that must be read, skipping those that are not free or that the index excludes. */
+    private long nextOwn(FreeMessages free, int priority) {
+        while (lookedTo[priority] < ownTo[priority]) {
+            long msgId = usesIndex()
+                    ? free.index().nextCandidate(hashes, priority, lookedTo[priority])
+                    : free.after(priority, lookedTo[priority]);
+            if (msgId == NONE || msgId > ownTo[priority]) {
+                lookedTo[priority] = ownTo[priority];
+            } else if (free.contains(priority, msgId)
+                    && !(usesIndex() && free.index().excludes(hashes, msgId))) {
+                return msgId;
+            } else {
+                lookedTo[priority] = msgId;
+            }
         }
-        if (!free.hasAny(priority)) {
-            return FreeMessages.NONE;
-        }
-        return usesIndex()
-                ? free.index().nextCandidate(hashes, priority, lookedTo[priority])
-                : free.after(priority, lookedTo[priority]);
-    }
-
-    private void pass(int priority, long msgId) {
-        if (again.remove(priority, msgId) == null) {
-            lookedTo[priority] = msgId;
-        }
+        return NONE;
     }
 }

@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.deliver;
 
-import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -13,14 +13,12 @@ import org.jspecify.annotations.Nullable;
  * Not thread-safe: guarded by its {@link DispatchMonitor}.
  */
 final class WaitingSessions {
-    private final ArrayDeque<EngineSession> waiting = new ArrayDeque<>();
+    private final Set<EngineSession> waiting = new LinkedHashSet<>();
     private final Set<EngineSession> signalled = new HashSet<>();
 
     void add(EngineSession session) {
         signalled.remove(session);
-        if (!waiting.contains(session)) {
-            waiting.add(session);
-        }
+        waiting.add(session);
     }
 
     /** A session looks for a message now: its signal is used up. */

@@ -3,8 +3,10 @@ package io.reprise.broker.engine.selector;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.selector.Equality;
 import io.reprise.broker.model.selector.Expression;
 import io.reprise.broker.model.selector.SelectorParser;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +65,10 @@ public final class Selector {
     /** Returns ids of which every match has one as its correlation id or message id; empty if the selector requires none. */
     public Set<String> requiredIds() {
         return expression.requiredValues(Set.of("JMSCorrelationID", "JMSMessageID"));
+    }
+
+    List<Set<Equality>> requirements() {
+        return expression.requirements();
     }
 
     public String text() {

@@ -112,6 +112,10 @@ final class EntryReader {
                 .orElse(null);
     }
 
+    Map<ContentRange, byte[]> ranges(List<ContentRange> ranges) {
+        return new RangeReader(sessions, vpn).read(ranges);
+    }
+
     private long lastWithin(long fromCommitNo, int maxEntries, long maxBytes) {
         List<Object[]> sizes = sessions.call(session -> session.createNativeQuery(
                         "SELECT commit_no, body_bytes + LENGTH(head) FROM log_entry"

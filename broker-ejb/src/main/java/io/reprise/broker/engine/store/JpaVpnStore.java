@@ -4,6 +4,7 @@ import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.store.VpnTakeover;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -98,6 +99,11 @@ class JpaVpnStore implements VpnStore {
     @Override
     public byte @Nullable [] readBody(long commitNo, int bodyBytes, int offset, int length) {
         return reader.body(commitNo, bodyBytes, offset, length);
+    }
+
+    @Override
+    public Map<ContentRange, byte[]> readRanges(List<ContentRange> ranges) {
+        return reader.ranges(ranges);
     }
 
     @Override

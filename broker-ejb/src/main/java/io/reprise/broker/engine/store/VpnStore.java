@@ -1,8 +1,11 @@
 package io.reprise.broker.engine.store;
 
+import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.model.store.LogEntry;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +67,25 @@ public interface VpnStore extends AutoCloseable {
 
     /** Reads a range of an entry's body. Returns null if the entry is gone, or its body no longer has {@code bodyBytes}. Any thread. */
     byte @Nullable [] readBody(long commitNo, int bodyBytes, int offset, int length);
+
+    /**
+     * Reads the content of several messages, as an optimisation. A range may be left out, and its bytes may be wrong if compaction has
+     * moved it, so the caller must verify the checksums. Any thread.
+     */
+    default Map<ContentRange, byte[]> readRanges(List<ContentRange> ranges) {
+        Map<ContentRange, byte[]> contents = new HashMap<>();
+        for (ContentRange range : ranges) {
+            BodyLocation at = range.location();
+            UploadRef upload = at.upload();
+            byte[] content = upload == null
+                    ? readBody(range.commitNo(), range.bodyBytes(), at.offset(), at.length())
+                    : readUpload(upload, at.offset(), at.length());
+            if (content != null) {
+                contents.put(range, content);
+            }
+        }
+        return contents;
+    }
 
     /**
      * Stores large content beforehand as chunk rows, committed [LOG.md L4]. The caller's thread.

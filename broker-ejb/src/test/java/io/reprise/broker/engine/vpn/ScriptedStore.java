@@ -175,7 +175,7 @@ final class ScriptedStore implements VpnStore {
 
     @Override
     public List<LogEntry> readHeads(List<Long> commitNos, long maxBytes) {
-        return rows.readHeads(commitNos, maxBytes);
+        return counted(rows.readHeads(commitNos, maxBytes));
     }
 
     @Override

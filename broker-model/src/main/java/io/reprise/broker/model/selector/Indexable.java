@@ -1,34 +1,57 @@
 package io.reprise.broker.model.selector;
 
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A condition together with its {@link #requiredValues}. */
-record Indexable(Expression condition, Function<Set<String>, Set<String>> required) implements Expression {
+/** A condition together with its {@link #requirements}, which are derived on demand. */
+record Indexable(Expression condition, Supplier<List<Set<Equality>>> required) implements Expression {
+    /** OR multiplies the requirements of its sides. Leaving some out only makes an index less selective. */
+    private static final int MAX_REQUIREMENTS = 16;
+
     /** Wraps a condition that is true only if the field has one of the values. */
-    static Expression oneOf(Expression condition, String field, Set<String> values) {
-        return new Indexable(condition, names -> names.contains(field) ? values : Set.of());
+    static Expression oneOf(Expression condition, String field, Set<?> values) {
+        return new Indexable(
+                condition,
+                () -> List.of(
+                        values.stream().map(value -> new Equality(field, value)).collect(Collectors.toSet())));
     }
 
     static Expression and(Expression left, Expression right) {
-        return new Indexable(Operators.and(left, right), names -> {
-            Set<String> values = left.requiredValues(names);
-            return values.isEmpty() ? right.requiredValues(names) : values;
+        return new Indexable(Operators.and(left, right), () -> {
+            List<Set<Equality>> both = new ArrayList<>(left.requirements());
+            both.addAll(right.requirements());
+            return both;
         });
     }
 
     static Expression or(Expression left, Expression right) {
-        return new Indexable(Operators.or(left, right), names -> {
-            Set<String> values = new HashSet<>(left.requiredValues(names));
-            Set<String> others = right.requiredValues(names);
-            if (values.isEmpty() || others.isEmpty()) {
-                return Set.of();
+        return new Indexable(Operators.or(left, right), () -> unions(left.requirements(), right.requirements()));
+    }
+
+    /** Pairs the requirements on the same fields first, as in {@code (a = 1 AND b = 2) OR (a = 3 AND b = 4)}. */
+    private static List<Set<Equality>> unions(List<Set<Equality>> left, List<Set<Equality>> right) {
+        List<Set<Equality>> unions = new ArrayList<>();
+        for (boolean sameField : new boolean[] {true, false}) {
+            for (Set<Equality> one : left) {
+                for (Set<Equality> other : right) {
+                    if (unions.size() < MAX_REQUIREMENTS && anyField(one).equals(anyField(other)) == sameField) {
+                        Set<Equality> union = new HashSet<>(one);
+                        union.addAll(other);
+                        unions.add(union);
+                    }
+                }
             }
-            values.addAll(others);
-            return values;
-        });
+        }
+        return unions;
+    }
+
+    private static String anyField(Set<Equality> choices) {
+        return choices.iterator().next().field();
     }
 
     @Override
@@ -37,7 +60,7 @@ record Indexable(Expression condition, Function<Set<String>, Set<String>> requir
     }
 
     @Override
-    public Set<String> requiredValues(Set<String> names) {
-        return required.apply(names);
+    public List<Set<Equality>> requirements() {
+        return required.get();
     }
 }

@@ -114,9 +114,10 @@ public final class SelectorParser {
         Expression test = Operators.comparison(operator.text(), equatable(left), equatable(right));
         Operand field = left.type() == Type.FIELD ? left : right;
         Operand other = left.type() == Type.FIELD ? right : left;
-        return operator.text().equals("=") && field.type() == Type.FIELD && other.type() == Type.STRING
-                ? Indexable.oneOf(
-                        test, field.start().unquoted(), Set.of(other.start().unquoted()))
+        Object value = other.expression() instanceof Literal literal ? literal.value() : null;
+        // A float literal equals every whole number that rounds to it.
+        return operator.text().equals("=") && field.type() == Type.FIELD && value != null && !(value instanceof Float)
+                ? Indexable.oneOf(test, field.start().unquoted(), Set.of(value))
                 : test;
     }
 

@@ -1,0 +1,11 @@
+package io.reprise.broker.engine.store;
+
+import io.reprise.broker.engine.log.BodyLocation;
+
+/**
+ * Where the content of one message is stored.
+ *
+ * @param commitNo the entry that lists the message
+ * @param bodyBytes the length of that entry's body when its head was read
+ */
+public record ContentRange(long commitNo, int bodyBytes, BodyLocation location) {}

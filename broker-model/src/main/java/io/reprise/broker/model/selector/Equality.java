@@ -1,0 +1,15 @@
+package io.reprise.broker.model.selector;
+
+/**
+ * A field together with a value, as a key for indexes of selectors.
+ *
+ * @param value a String, a Boolean or a Double
+ */
+public record Equality(String field, Object value) {
+    /** Numbers that a selector finds equal become the same key, unless one of them is a Float. */
+    public Equality {
+        if (value instanceof Number number) {
+            value = number.doubleValue() + 0.0; // adding zero removes the sign of -0.0
+        }
+    }
+}
