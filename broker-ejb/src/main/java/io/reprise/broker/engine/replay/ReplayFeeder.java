@@ -44,7 +44,8 @@ final class ReplayFeeder {
     /** The size of the next message if the quota had no room for it, and otherwise 0. */
     private int refusedBytes;
 
-    private long timerMillis;
+    /** The time that a pending timer is set for, or 0. The timer resets it, because it may go off before the clock shows that time. */
+    private volatile long timerMillis;
 
     ReplayFeeder(VpnCore core, LogReader log, InstantSource clock, long endpointId) {
         this.core = core;
@@ -54,8 +55,8 @@ final class ReplayFeeder {
     }
 
     /** The replay and its endpoint between two entries. */
-    private record Standing(EndpointReplay replay, long copies, long sizeBytes) {
-        static final Standing NONE = new Standing(EndpointReplay.NONE, 0, 0);
+    private record Standing(EndpointReplay replay, long copies, long sizeBytes, long trimmedThroughMsgId) {
+        static final Standing NONE = new Standing(EndpointReplay.NONE, 0, 0, 0);
     }
 
     /** What one look at the log found. */
@@ -79,8 +80,7 @@ final class ReplayFeeder {
 
     private boolean step(Runnable wake) {
         EndpointDispatch dispatch = core.dispatch().endpoint(endpointId);
-        // Read before the copies are counted, so that an acknowledgement in between cannot look like a full window that
-        // is of no use.
+        // Read first: otherwise an acknowledgement in between would look like a full window of unusable copies.
         boolean starved = dispatch != null && dispatch.hasStarvedConsumer();
         Standing standing = standing();
         EndpointReplay replay = standing.replay();
@@ -111,7 +111,11 @@ final class ReplayFeeder {
 
     private Standing standing() {
         Standing now = core.atBoundary(state -> Optional.ofNullable(state.endpoint(endpointId))
-                .map((EndpointState on) -> new Standing(on.replay(), on.replayedMessages(), on.sizeBytes()))
+                .map((EndpointState on) -> new Standing(
+                        on.replay(),
+                        on.replayedMessages(),
+                        on.sizeBytes(),
+                        state.log().trimmedThroughMsgId()))
                 .orElse(Standing.NONE));
         if (now.replay().generation() != last.replay().generation()) {
             pace = new ReplayPace(now.replay());
@@ -128,9 +132,10 @@ final class ReplayFeeder {
         return settings.isLastValueQueue() ? Long.MAX_VALUE : settings.maxSpoolBytes() - standing.sizeBytes();
     }
 
-    /** A message that can never fit does not wait: it fails the replay. */
+    /** A message that can never fit, or was trimmed, does not wait: it fails the replay. */
     private boolean waitsForQuota(EndpointSettings settings, Standing standing) {
         return refusedBytes > 0
+                && standing.trimmedThroughMsgId() <= standing.replay().cursorMsgId()
                 && refusedBytes > freeBytes(settings, standing)
                 && refusedBytes <= Math.min(settings.maxSpoolBytes(), settings.maxMsgSizeBytes());
     }
@@ -155,7 +160,10 @@ final class ReplayFeeder {
     private void setTimer(Runnable wake) {
         if (timerMillis != pace.dueMillis()) {
             timerMillis = pace.dueMillis();
-            core.timer().after(Math.max(1, timerMillis - clock.millis()), wake);
+            core.timer().after(Math.max(1, timerMillis - clock.millis()), () -> {
+                timerMillis = 0;
+                wake.run();
+            });
         }
     }
 

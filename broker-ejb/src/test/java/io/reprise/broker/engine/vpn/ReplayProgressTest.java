@@ -17,6 +17,8 @@ import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.management.Alarms;
+import io.reprise.broker.model.management.ReplayLogAttributes;
+import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
@@ -250,6 +252,22 @@ class ReplayProgressTest {
         broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 2L);
         assertThat(stallsAfter(Duration.ofSeconds(1))).isEmpty();
         assertThat(next(session).message().properties()).containsEntry("n", 5);
+    }
+
+    @Test
+    void aReplayThatWaitsForQuotaFailsWhenTheLogIsTrimmedPastIt() {
+        log(6, n -> numbered(n).bytes(new byte[300_000]));
+        broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 1L);
+        ReplayLogSettings log =
+                broker.administration.replayLogView().orElseThrow().settings();
+        broker.administration.changeReplayLog(ReplayLogs.NAME, log.with(ReplayLogAttributes.MAX_SPOOL_USAGE, 3L), -1);
+        start(0);
+        settle();
+
+        broker.publish("other", "x".repeat(2_000_000)).orThrow();
+        pass(Duration.ofSeconds(1));
+
+        assertThat(state()).isEqualTo(ReplayState.FAILED);
     }
 
     @Test

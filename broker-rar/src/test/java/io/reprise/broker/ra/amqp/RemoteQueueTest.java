@@ -3,7 +3,9 @@ package io.reprise.broker.ra.amqp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
@@ -192,11 +194,7 @@ class RemoteQueueTest extends AmqpFixture {
         JMSContext context = context();
         JmsQueue replayed = new JmsQueue("orders?replayFrom=beginning&replayId=audit");
         assertThatThrownBy(() -> context.createConsumer(replayed)).hasMessageContaining("replay-disabled");
-        broker.administration()
-                .createReplayLog(
-                        "log",
-                        ReplayLogSettings.DEFAULTS.with(
-                                Map.of("ingressEnabled", true, "egressEnabled", true, "maxSpoolUsage", 10)));
+        createReplayLog();
         context.createProducer().send(orders, "a").send(orders, "b");
         broker.administration().purge(EndpointKind.QUEUE, "orders");
 
@@ -208,6 +206,41 @@ class RemoteQueueTest extends AmqpFixture {
         put("c");
 
         assertThat(text(consumer) + text(consumer) + text(consumer)).isEqualTo("abc");
+    }
+
+    @Test
+    void aReplayPassesMoreUnselectedMessagesThanItsWindowHolds() {
+        createReplayLog();
+        EndpointSettings settings = broker.administration()
+                .endpoint(EndpointKind.QUEUE, "orders")
+                .orElseThrow()
+                .settings();
+        broker.administration()
+                .changeEndpoint(
+                        EndpointKind.QUEUE,
+                        "orders",
+                        settings.with(EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 4L),
+                        -1);
+        JMSContext context = context();
+        IntStream.range(0, 20)
+                .forEach(n -> context.createProducer().setProperty("n", n).send(orders, n + ";"));
+        broker.administration().purge(EndpointKind.QUEUE, "orders");
+        JMSConsumer consumer = context.createConsumer(orders, "n = 1 OR n >= 19");
+
+        broker.administration()
+                .replays()
+                .start(EndpointKind.QUEUE, "orders", ReplayRequest.from(new ReplayStart.Beginning()));
+        context.createProducer().setProperty("n", 20).send(orders, "live");
+
+        assertThat(text(consumer) + text(consumer) + text(consumer)).isEqualTo("1;19;live");
+    }
+
+    private void createReplayLog() {
+        broker.administration()
+                .createReplayLog(
+                        "log",
+                        ReplayLogSettings.DEFAULTS.with(
+                                Map.of("ingressEnabled", true, "egressEnabled", true, "maxSpoolUsage", 10)));
     }
 
     @Test
