@@ -29,6 +29,8 @@
       <module name="org.wildfly.security.elytron"/>
       <!-- Finds the credential store and the HTTP host (ServerServices). -->
       <module name="org.jboss.msc"/>
+      <!-- The HTTP client of webhooks sets extended socket options. -->
+      <module name="jdk.net"/>
     </dependencies>
   </sub-deployment>
 </jboss-deployment-structure>
