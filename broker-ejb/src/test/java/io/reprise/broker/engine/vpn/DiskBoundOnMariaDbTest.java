@@ -34,7 +34,7 @@ class DiskBoundOnMariaDbTest {
     private static final int CRASH_ROUNDS = 6;
 
     private static final String MESSAGE_BYTES = """
-            SELECT (SELECT SUM(LENGTH(head) + LENGTH(body)) FROM log_entry)
+            SELECT (SELECT SUM(LENGTH(head) + COALESCE(LENGTH(body), 0)) FROM log_entry)
                 + (SELECT COALESCE(SUM(LENGTH(data)), 0) FROM body_chunk)""";
 
     private final MariaDbServer server = MariaDbServer.shared();

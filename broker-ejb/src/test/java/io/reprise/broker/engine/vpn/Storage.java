@@ -10,6 +10,9 @@ import io.reprise.broker.engine.store.DiskBound;
 final class Storage {
     private static final int RUNS = 5;
 
+    /** The newest entries are not measured until the index block that lists them is checkpointed. */
+    private static final int UNMEASURED_BYTES = 256 << 10;
+
     private Storage() {}
 
     /** Runs the background tasks until they have nothing left to do, and checks the bound and the metrics. */
@@ -26,7 +29,11 @@ final class Storage {
                 .sum();
         StorageFigures metrics = broker.core().entries().storage();
         assertThat(metrics.storedBytes()).isEqualTo(entryBytes + broker.rows().uploadedBytes());
-        assertThat(metrics.neededBytes()).isCloseTo(bound.neededBytes(), within(10_000 + bound.neededBytes() / 10));
+        assertThat(metrics.neededBytes()).isLessThan(bound.neededBytes() + UNMEASURED_BYTES);
+        // With a history, the check counts the most that its limits admit.
+        if (broker.administration.vpn().settings().cacheExpireTime().isZero()) {
+            assertThat(metrics.neededBytes()).isCloseTo(bound.neededBytes(), within(10_000L));
+        }
         return bound;
     }
 }
