@@ -5,12 +5,14 @@ import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.live.SubjectPosition;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.undertow.ResponseMemory;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
@@ -21,7 +23,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -41,10 +42,13 @@ public final class ConsumeResource extends EngineResource {
                 : subject.flatMap(name -> query.checked(() -> SubjectText.filterOfOne(name)));
         query.problems().throwIfAny();
         LiveSubjects live = Callers.vpn(routing, query.vpn(), request).live();
+        ResponseMemory memory = new ResponseMemory(MemoryBudget.of(broker()));
+        SubjectContent empty = new SubjectContent(memory);
         SubjectContent content = filter.isEmpty()
-                ? snapshot(live, subject.orElseThrow())
-                : new ContentReader(live).read(LiveRequest.of(List.of(filter.get()), start, "GET /rest/consume"));
-        return response(content.toJson(query.subjectText()));
+                ? snapshot(live, subject.orElseThrow(), empty)
+                : new ContentReader(live)
+                        .read(LiveRequest.of(List.of(filter.get()), start, "GET /rest/consume"), empty);
+        return response(memory.writing(JsonText.writeObject(content.toJson(query.subjectText()))));
     }
 
     private static LiveStart start(SubjectQuery query) {
@@ -61,14 +65,13 @@ public final class ConsumeResource extends EngineResource {
                 .orElseGet(LiveStart.Snapshot::new);
     }
 
-    private static SubjectContent snapshot(LiveSubjects live, TopicName subject) {
-        SubjectContent content = new SubjectContent();
+    private static SubjectContent snapshot(LiveSubjects live, TopicName subject, SubjectContent content) {
         live.snapshot(subject).ifPresent(message -> content.add(LiveMessageType.SNAPSHOT, message));
         return content;
     }
 
-    private static Response response(Map<String, Object> answer) {
-        return Response.ok(JsonText.writeObject(answer), MediaType.APPLICATION_JSON_TYPE)
+    private static Response response(byte[] answer) {
+        return Response.ok(answer, MediaType.APPLICATION_JSON_TYPE)
                 .header(HttpHeaders.CACHE_CONTROL, "no-store")
                 .build();
     }

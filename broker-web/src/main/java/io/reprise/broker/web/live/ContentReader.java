@@ -21,8 +21,7 @@ final class ContentReader {
     }
 
     /** @throws BrokerException VPN_DOWN if it ends before its beginning is over, or that does not come */
-    SubjectContent read(LiveRequest request) {
-        SubjectContent content = new SubjectContent();
+    SubjectContent read(LiveRequest request, SubjectContent content) {
         try (LiveSubscription subscription = live.subscribe(request, ready::release)) {
             while (!takesAll(subscription, content)) {
                 awaitMore(subscription);

@@ -2,6 +2,7 @@ package io.reprise.broker.web.live;
 
 import io.reprise.broker.model.memory.MemoryAccount;
 import io.reprise.broker.model.memory.MemoryUse;
+import io.reprise.broker.web.undertow.SocketBackPressure;
 import jakarta.websocket.CloseReason;
 import jakarta.websocket.MessageHandler;
 
@@ -12,10 +13,12 @@ final class IncomingFrames implements MessageHandler.Partial<String> {
 
     private final SocketConnection connection;
     private final MemoryAccount memory;
+    private final SocketBackPressure reading;
     private StringBuilder partial = new StringBuilder(0);
     private volatile boolean closed;
 
-    IncomingFrames(SocketConnection connection, StreamMemory.Client client) {
+    IncomingFrames(SocketConnection connection, StreamMemory.Client client, SocketBackPressure reading) {
+        this.reading = reading;
         this.connection = connection;
         this.memory = client.budget().open(MemoryUse.INBOUND, reason -> {
             closed = true;
@@ -29,6 +32,7 @@ final class IncomingFrames implements MessageHandler.Partial<String> {
         if (closed) {
             return;
         }
+        reading.pause();
         if (partial.length() + part.length() > MAX_CHARACTERS) {
             close();
             partial = new StringBuilder(0);

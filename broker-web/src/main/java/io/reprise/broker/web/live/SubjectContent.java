@@ -4,6 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveMessageType;
+import io.reprise.broker.web.undertow.ResponseMemory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,8 +17,13 @@ final class SubjectContent {
     static final int MAX_BYTES = 64 << 20;
 
     private final List<Map<String, Object>> messages = new ArrayList<>();
+    private final ResponseMemory memory;
     private @Nullable StartStatus status;
     private long bytes;
+
+    SubjectContent(ResponseMemory memory) {
+        this.memory = memory;
+    }
 
     /** @throws BrokerException MESSAGE_TOO_BIG past what an answer may hold */
     void add(LiveMessageType type, LiveMessage message) {
@@ -29,6 +35,8 @@ final class SubjectContent {
                     "more than " + MAX_BYTES + " bytes",
                     "fewer (history=), or a stream (/rest/subscribe)");
         }
+        // The frame is a copy, and so is its JSON.
+        memory.gathered(2L * message.message().body().length);
         messages.add(MessageFrame.of(type, message));
     }
 

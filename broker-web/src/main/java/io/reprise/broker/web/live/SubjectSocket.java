@@ -6,6 +6,7 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.web.broker.BrokerSource;
+import io.reprise.broker.web.undertow.SocketBackPressure;
 import jakarta.websocket.CloseReason;
 import jakarta.websocket.Endpoint;
 import jakarta.websocket.EndpointConfig;
@@ -50,7 +51,7 @@ final class SubjectSocket extends Endpoint {
             SocketConnection made = new SocketConnection(outlet, vpn, clock, connections, executor, client);
             connection = made;
             connections.add(made);
-            frames = new IncomingFrames(made, client);
+            frames = new IncomingFrames(made, client, new SocketBackPressure(session));
             session.addMessageHandler(String.class, frames);
         } catch (BrokerException refusal) {
             outlet.close(CloseReason.CloseCodes.TRY_AGAIN_LATER, String.valueOf(refusal.getMessage()));

@@ -1,10 +1,8 @@
 package io.reprise.broker.web.receive;
 
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.memory.MemoryAccount;
-import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.web.json.JsonText;
-import io.reprise.broker.web.undertow.ClientConnection;
+import io.reprise.broker.web.undertow.ResponseMemory;
 import jakarta.ws.rs.container.AsyncResponse;
 import jakarta.ws.rs.container.CompletionCallback;
 import java.util.List;
@@ -17,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class AsyncReceive implements Receive, CompletionCallback {
     private final HttpConsumer consumer;
     private final AsyncResponse response;
-    private final MemoryAccount unsent;
+    private final ResponseMemory unsent;
     private final int max;
     private final long deadlineMillis;
     private final boolean waits;
@@ -26,9 +24,7 @@ final class AsyncReceive implements Receive, CompletionCallback {
     private AsyncReceive(HttpConsumer consumer, AsyncResponse response, ReceiveOrder order, long nowMillis) {
         this.consumer = consumer;
         this.response = response;
-        ClientConnection connection = ClientConnection.current();
-        this.unsent = consumer.budget().open(MemoryUse.UNSETTLED, reason -> connection.drop());
-        ClientConnection.afterResponse(unsent::close);
+        this.unsent = new ResponseMemory(consumer.budget());
         this.max = order.max();
         this.deadlineMillis = nowMillis + order.patience().toMillis();
         this.waits = !order.patience().isZero();
@@ -59,9 +55,7 @@ final class AsyncReceive implements Receive, CompletionCallback {
     @Override
     public void answer(List<Held> messages) {
         answered = messages;
-        byte[] json = JsonText.writeObject(MessageJson.of(messages));
-        unsent.add(json.length);
-        unsent.relieve();
+        byte[] json = unsent.writing(JsonText.writeObject(MessageJson.of(messages)));
         if (!response.resume(ConsumerResource.json(200, json))) {
             consumer.notReached(messages);
         }

@@ -7,6 +7,7 @@ import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.security.Roles;
+import io.reprise.broker.web.undertow.ResponseMemory;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.ws.rs.BeanParam;
@@ -89,7 +90,10 @@ public final class ConsumerResource extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.CLIENT})
     public Response unsettled(@BeanParam ConsumerCall call) {
         call.requireNoParameters();
-        return json(200, consumer(call).unsettled());
+        return json(
+                200,
+                new ResponseMemory(MemoryBudget.of(broker()))
+                        .writing(consumer(call).unsettled()));
     }
 
     @POST

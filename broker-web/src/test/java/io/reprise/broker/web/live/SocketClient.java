@@ -40,6 +40,11 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
         Objects.requireNonNull(socket).sendText(frame.replace('\'', '"'), true).join();
     }
 
+    /** Completes when the frame has been written to the socket. */
+    CompletableFuture<WebSocket> startSending(String frame) {
+        return Objects.requireNonNull(socket).sendText(frame.replace('\'', '"'), true);
+    }
+
     /** Sends the start of a frame. */
     void sendPart(String part) {
         Objects.requireNonNull(socket).sendText(part, false).join();

@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.memory.MemoryUse;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.web.HttpCalls;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.MemoryShortage;
@@ -13,6 +16,8 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.URI;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -79,6 +84,34 @@ class StreamMemoryTest {
             assertThat(client.next().getString("status")).isEqualTo("OK");
             assertThat(server.engine().published().get(0).body()).isEqualTo(content.getBytes(UTF_8));
         }
+    }
+
+    @Test
+    void aClientIsNotReadWhileItsPublishWaits() throws InterruptedException {
+        CompletableFuture<Boolean> room = new CompletableFuture<>();
+        server.spy().intercept(MessageVpn.class, "submit", call -> {
+            room.join();
+            return PendingOutcome.of(new CommitOutcome.Stored(1, 1));
+        });
+        String frame = "{'type':'publish','subject':'/a','content':'" + "x".repeat(1_000_000) + "'}";
+        try (SocketClient client = SocketClient.open(server.as("client"), "")) {
+            int written = 0;
+            while (written < 100 && isWrittenSoon(client.startSending(frame))) {
+                written++;
+            }
+            room.complete(true);
+
+            assertThat(written).isLessThan(100);
+            for (int i = 0; i <= written; i++) {
+                assertThat(client.next().getString("status")).isEqualTo("OK");
+            }
+        }
+    }
+
+    private static boolean isWrittenSoon(CompletableFuture<?> write) {
+        return write.thenApply(done -> true)
+                .completeOnTimeout(false, 500, TimeUnit.MILLISECONDS)
+                .join();
     }
 
     @Test

@@ -1,0 +1,49 @@
+package io.reprise.broker.web.undertow;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.memory.MemoryAccount;
+import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.memory.MemoryUse;
+import org.jspecify.annotations.Nullable;
+
+/** Charges a response with messages to the memory budget until it is written. Created on the request's thread; thread-safe. */
+public final class ResponseMemory {
+    private final ClientConnection connection = ClientConnection.current();
+    private final MemoryAccount account;
+    private volatile @Nullable String shedReason;
+    private volatile boolean writing;
+
+    public ResponseMemory(MemoryBudget budget) {
+        account = budget.open(MemoryUse.UNSETTLED, this::shed);
+        ClientConnection.afterResponse(account::close);
+    }
+
+    private void shed(String reason) {
+        shedReason = reason;
+        if (writing) {
+            connection.drop();
+        }
+    }
+
+    /**
+     * Charges what the response is built from.
+     *
+     * @throws BrokerException {@code BACK_PRESSURE} if the response was shed
+     */
+    public void gathered(long bytes) {
+        account.add(bytes);
+        account.relieve();
+        if (shedReason != null) {
+            throw new BrokerException(ErrorCode.BACK_PRESSURE, "the response was abandoned: " + shedReason);
+        }
+    }
+
+    /** Charges the finished body, and returns it. If it is shed from now on, the client loses its connection. */
+    public byte[] writing(byte[] body) {
+        writing = true;
+        account.add(body.length);
+        account.relieve();
+        return body;
+    }
+}
