@@ -221,7 +221,7 @@ final class LiveState {
         }
         try {
             begin(stream);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             end(stream, "the live event loop failed: " + e);
             throw e;
         }

@@ -10,6 +10,9 @@ public final class MemoryAccount implements AutoCloseable {
     /** A client makes progress when it takes this much, or all that it has. */
     public static final long PROGRESS_BYTES = 64 * 1024;
 
+    /** A delay that a busy broker may have caused counts this much less. */
+    private static final int DOUBT_FACTOR = 50;
+
     private final MemoryBudget budget;
     private final MemoryUse use;
     private final MemoryHolder holder;
@@ -96,7 +99,11 @@ public final class MemoryAccount implements AutoCloseable {
     }
 
     synchronized long behindNanos() {
-        return behind ? Math.max(1, budget.nanoTime() - behindSinceNanos) : 0;
+        if (!behind) {
+            return 0;
+        }
+        long nanos = budget.nanoTime() - behindSinceNanos;
+        return Math.max(1, holder.isClientAtFault() ? nanos : nanos / DOUBT_FACTOR);
     }
 
     /** The bytes held, times the time without progress. The slowest client has the highest value. */

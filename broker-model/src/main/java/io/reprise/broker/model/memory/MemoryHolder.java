@@ -8,6 +8,11 @@ public interface MemoryHolder {
         return 0;
     }
 
+    /** Whether the client is known to be the cause of the delay. If the broker may be, the time counts much less. Takes no lock. */
+    default boolean isClientAtFault() {
+        return true;
+    }
+
     /** Gives memory back. A client is disconnected and its account closed. A cache drops about half of its content. */
     void shed(String reason);
 }

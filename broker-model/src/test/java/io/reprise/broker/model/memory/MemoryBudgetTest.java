@@ -19,6 +19,7 @@ class MemoryBudgetTest {
         final String name;
         final MemoryAccount account;
         long directBytes;
+        boolean atFault = true;
 
         Client(String name, MemoryUse use, long directMib, long otherMib) {
             this.name = name;
@@ -42,6 +43,11 @@ class MemoryBudgetTest {
         public void shed(String reason) {
             account.set(account.heldBytes() / 2);
             events.add("shed " + name);
+        }
+
+        @Override
+        public boolean isClientAtFault() {
+            return atFault;
         }
 
         boolean hasRoom() {
@@ -143,6 +149,17 @@ class MemoryBudgetTest {
 
         assertThat(events).containsExactly("shed stalled", "resumed next");
         assertThat(timers).isEmpty();
+    }
+
+    @Test
+    void aReaderIsNotShedForTheBrokersOwnDelay() {
+        new Client("behind a busy event loop", MemoryUse.OUTBOUND, 0, 6).atFault = false;
+        new Client("stalled", MemoryUse.OUTBOUND, 0, 3);
+        assertThat(new Client("next", MemoryUse.OUTBOUND, 0, 0).hasRoom()).isFalse();
+
+        pass(Duration.ofSeconds(2));
+
+        assertThat(events).containsExactly("shed stalled", "resumed next");
     }
 
     @Test

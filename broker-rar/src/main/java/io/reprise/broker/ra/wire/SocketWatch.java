@@ -22,11 +22,15 @@ final class SocketWatch extends ChannelDuplexHandler {
     private static final int WRITE_OVERHEAD_BYTES = 128;
     private static final int SLICE_BYTES = 128 * 1024;
 
+    private static final Duration BLOCK_CHECK = Duration.ofMillis(50);
+
     private final WireConnection connection;
     private final WireSettings settings;
     private @Nullable Future<?> loginTimer;
     private @Nullable Future<?> idleTimer;
     private @Nullable Future<?> stallTimer;
+    private @Nullable Future<?> blockTimer;
+    private volatile boolean blocked;
     private long lastReadNanos;
     private long anonymousBytes;
     private long writtenBytes;
@@ -52,6 +56,7 @@ final class SocketWatch extends ChannelDuplexHandler {
         cancel(loginTimer);
         cancel(idleTimer);
         cancel(stallTimer);
+        cancel(blockTimer);
     }
 
     void handshakeCompleted() {
@@ -128,14 +133,31 @@ final class SocketWatch extends ChannelDuplexHandler {
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         cancel(stallTimer);
         chargeStalled(0);
+        cancel(blockTimer);
+        blocked = false;
         connection.outbound().release(smallWritesBytes);
         smallWritesBytes = 0;
         if (!context.channel().isWritable()) {
             smallWritesBytes = context.channel().config().getWriteBufferHighWaterMark();
             connection.outbound().add(smallWritesBytes);
+            watchBlock();
             watchStall(Duration.ZERO);
         }
         context.fireChannelWritabilityChanged();
+    }
+
+    /** Whether the socket has stopped taking data, as opposed to the event loop being too busy to offer it. Any thread. */
+    boolean isBlocked() {
+        return blocked;
+    }
+
+    /** The check queues up behind the flush, so a busy event loop delays both. */
+    private void watchBlock() {
+        long flushedBefore = writtenBytes - unsentBytes();
+        blockTimer = after(blocked ? BLOCK_CHECK.multipliedBy(20) : BLOCK_CHECK, () -> {
+            blocked = writtenBytes - unsentBytes() <= flushedBefore;
+            watchBlock();
+        });
     }
 
     /** Unsent data counts towards the buffer budget if it exceeds one message or the peer has stopped reading. */

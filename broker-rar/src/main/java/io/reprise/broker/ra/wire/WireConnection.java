@@ -13,6 +13,7 @@ import io.netty.util.NetUtil;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.memory.MemoryAccount;
+import io.reprise.broker.model.memory.MemoryHolder;
 import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.wire.CloseReason;
@@ -29,6 +30,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -56,6 +58,7 @@ public final class WireConnection {
     private @Nullable WireHandler handler;
     private volatile @Nullable WireClient client;
     private volatile @Nullable CloseReason closeReason;
+    private volatile long unreadBytes;
     private boolean paused;
     private boolean loggingIn;
     private boolean unregistered;
@@ -68,8 +71,8 @@ public final class WireConnection {
         address = NetUtil.toAddressString(((InetSocketAddress) channel.remoteAddress()).getAddress());
         protocolTraffic = context.registry().traffic(listener.protocol());
         watch = new SocketWatch(this, context.settings());
-        inbound = context.memory().open(MemoryUse.INBOUND, this::shed);
-        outbound = context.memory().open(MemoryUse.OUTBOUND, this::shed);
+        inbound = context.memory().open(MemoryUse.INBOUND, new Holder(() -> false));
+        outbound = context.memory().open(MemoryUse.OUTBOUND, new Holder(() -> unreadBytes > 0 || watch.isBlocked()));
     }
 
     void start(WireProtocol protocol) {
@@ -210,20 +213,22 @@ public final class WireConnection {
     public boolean reserve(long bytes) {
         inbound.add(bytes);
         inbound.relieve();
-        return reserveUnread(bytes);
+        return !unregistered && context.budget().reserve(this, bytes);
     }
 
     public void release(long bytes) {
         inbound.release(bytes);
-        releaseUnread(bytes);
+        context.budget().release(this, bytes);
     }
 
     /** Counts bytes of the {@link #outbound} account towards the listeners' limit too. On false, the caller must disconnect. */
     public boolean reserveUnread(long bytes) {
+        unreadBytes += bytes;
         return !unregistered && context.budget().reserve(this, bytes);
     }
 
     public void releaseUnread(long bytes) {
+        unreadBytes -= bytes;
         context.budget().release(this, bytes);
     }
 
@@ -337,6 +342,24 @@ public final class WireConnection {
                         + event.substring(0, Math.min(event.length(), 1000)));
     }
 
+    private final class Holder implements MemoryHolder {
+        private final BooleanSupplier clientAtFault;
+
+        Holder(BooleanSupplier clientAtFault) {
+            this.clientAtFault = clientAtFault;
+        }
+
+        @Override
+        public boolean isClientAtFault() {
+            return clientAtFault.getAsBoolean();
+        }
+
+        @Override
+        public void shed(String reason) {
+            WireConnection.this.shed(reason);
+        }
+    }
+
     private final class PipelineEnd extends ChannelInboundHandlerAdapter {
         @Override
         public void exceptionCaught(ChannelHandlerContext ignored, Throwable cause) {
@@ -353,7 +376,7 @@ public final class WireConnection {
         @Override
         public void handlerRemoved(ChannelHandlerContext ignored) {
             unregistered = true;
-            releaseUnread(Long.MAX_VALUE);
+            context.budget().release(WireConnection.this, Long.MAX_VALUE);
             inbound.close();
             outbound.close();
             context.registry().connectionClosed(id, listener.protocol(), closeReason());

@@ -92,6 +92,7 @@ final class EventStream implements LiveConnection, WriteListener {
     @Override
     public void onWritePossible() {
         started = true;
+        memory.sent();
         work.signal();
     }
 

@@ -109,7 +109,9 @@ class SlowReadersIT {
         }
         closedLater(network).cut();
 
-        assertReadersAreShed(true);
+        publish(20, i -> "load/all", true);
+
+        assertThat(metric("reprise_memory_used_bytes", "")).isLessThan(metric("reprise_memory_budget_bytes", ""));
     }
 
     @Test
@@ -120,7 +122,7 @@ class SlowReadersIT {
             assertThat(slow.subscribe("load/all", 0)).hasToString("SUBACK 00");
         }
 
-        assertReadersAreShed(true);
+        publishUntilReadersAreShed();
     }
 
     @Test
@@ -133,7 +135,7 @@ class SlowReadersIT {
                     .endsWith("200");
         }
 
-        assertReadersAreShed(true);
+        publishUntilReadersAreShed();
     }
 
     @Test
@@ -157,7 +159,7 @@ class SlowReadersIT {
             subscribed.get();
         }
 
-        assertReadersAreShed(true);
+        publishUntilReadersAreShed();
     }
 
     @Test
@@ -177,9 +179,9 @@ class SlowReadersIT {
             readers.push(() -> call("DELETE", URI.create(consumer)));
             Socket poll = request("POST", consumer.replaceFirst(".*/reprise/", "") + "/messages", "{\"max\":100}");
             assertThat(poll.getInputStream().readNBytes(12)).asString(UTF_8).endsWith("200");
-            publish(i % 10 == 0 ? 1 : 0, n -> "load/healthy", true);
         }
 
+        publish(5, i -> "load/healthy", true);
         assertThat(metric("reprise_memory_shed_clients_total", "")).isGreaterThan(shedBefore);
         assertThat(broker.depth("polled0")).isEqualTo(12);
     }
@@ -228,19 +230,18 @@ class SlowReadersIT {
         broker.configure("PATCH", point, Map.of("enabled", true));
     }
 
-    private static void assertReadersAreShed(boolean direct) throws Exception {
+    /** The sockets' own buffers take the first messages. */
+    private static void publishUntilReadersAreShed() throws Exception {
         double shedBefore = metric("reprise_memory_shed_clients_total", "");
-
-        publish(12, i -> "load/all", direct);
-
-        await().atMost(LONG).until(() -> metric("reprise_memory_shed_clients_total", "") > shedBefore);
+        await().atMost(LONG).pollInSameThread().until(() -> {
+            publish(4, i -> "load/all", true);
+            return metric("reprise_memory_shed_clients_total", "") > shedBefore;
+        });
+        publish(8, i -> "load/all", true);
     }
 
     /** Publishes large messages, each of which a healthy subscriber must receive. */
     private static void publish(int count, IntFunction<String> topic, boolean direct) {
-        if (count == 0) {
-            return;
-        }
         try (JMSContext healthy = amqp(port("amqp"), "")) {
             JMSConsumer subscriber = healthy.createConsumer(healthy.createTopic("load/>?snapshot=true"));
             JMSProducer producer = healthy.createProducer();

@@ -1,11 +1,10 @@
-package io.reprise.broker.web.request;
+package io.reprise.broker.web.undertow;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.memory.MemoryAccount;
 import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.memory.MemoryUse;
-import io.reprise.broker.web.undertow.ClientConnection;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
