@@ -17,14 +17,14 @@ final class StreamMemory {
     record Client(MemoryBudget budget, ClientConnection connection) {}
 
     /**
-     * @param close ends the stream; it is called after the connection is dropped
+     * @param close ends the stream; it is called before the connection is dropped
      * @param resume makes the stream look for its next frame
      */
     StreamMemory(Client client, Consumer<String> close, Runnable resume) {
         this.resume = resume;
         this.account = client.budget().open(MemoryUse.OUTBOUND, reason -> {
-            client.connection().drop();
             close.accept(reason);
+            client.connection().drop();
         });
     }
 

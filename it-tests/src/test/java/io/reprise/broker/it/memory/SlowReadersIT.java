@@ -43,7 +43,6 @@ import org.junit.jupiter.api.Test;
  * On each protocol, readers that have stopped ask for more than the server's heap. A healthy subscriber receives every message
  * meanwhile, and another VPN keeps storing.
  */
-@Tag("system")
 class SlowReadersIT {
     private static final Duration LONG = Duration.ofMinutes(2);
     private static final String BODY = "x".repeat(950_000);
@@ -86,6 +85,7 @@ class SlowReadersIT {
     }
 
     @Test
+    @Tag("system")
     void amqpLinksWithoutCredit() throws Exception {
         JMSContext slow = closedLater(amqp(port("amqp"), "?jms.prefetchPolicy.all=0"));
         for (int i = 0; i < READERS; i++) {
@@ -99,6 +99,7 @@ class SlowReadersIT {
     }
 
     @Test
+    @Tag("campaign")
     void amqpConnectionsThatStopReading() throws Exception {
         TcpSwitch network = new TcpSwitch(port("amqp"));
         for (int i = 0; i < 4; i++) {
@@ -115,6 +116,7 @@ class SlowReadersIT {
     }
 
     @Test
+    @Tag("campaign")
     void mqttSubscribers() throws Exception {
         for (int i = 0; i < 2 * READERS; i++) {
             MqttPeer slow = closedLater(new MqttPeer(port("mqtt"), 5));
@@ -126,6 +128,7 @@ class SlowReadersIT {
     }
 
     @Test
+    @Tag("campaign")
     void eventStreams() throws Exception {
         for (int i = 0; i < READERS; i++) {
             assertThat(request("GET", "rest/subscribe?subject=load/all", "")
@@ -139,6 +142,7 @@ class SlowReadersIT {
     }
 
     @Test
+    @Tag("campaign")
     void webSockets() throws Exception {
         for (int i = 0; i < READERS; i++) {
             CompletableFuture<Boolean> subscribed = new CompletableFuture<>();
@@ -163,6 +167,7 @@ class SlowReadersIT {
     }
 
     @Test
+    @Tag("campaign")
     void httpConsumersThatNeverSettle() throws Exception {
         int consumers = 40;
         for (int i = 0; i < consumers; i++) {
@@ -187,6 +192,7 @@ class SlowReadersIT {
     }
 
     @Test
+    @Tag("campaign")
     void webhooksThatNeverAnswer() throws Exception {
         ServerSocket target = closedLater(new ServerSocket(0, 1_000, InetAddress.getLoopbackAddress()));
         int points = 10;
@@ -197,7 +203,7 @@ class SlowReadersIT {
 
         publish(50, i -> "load/all", false);
 
-        await().atMost(LONG).until(() -> metric("reprise_memory_used_bytes", "outbound") > 20 * BODY.length());
+        await().atMost(LONG).until(() -> metric("reprise_memory_used_bytes", "unsettled") > 20 * BODY.length());
         publish(5, i -> "load/healthy", true);
         assertThat(broker.depth("posted0")).isEqualTo(50);
     }
