@@ -305,6 +305,15 @@ public final class VpnCore {
                 .await());
     }
 
+    /** Throws {@code DATABASE_UNAVAILABLE} during an outage, for callers that must not wait for its end. */
+    public void requireDatabase() {
+        String fault = store.status().fault();
+        if (!fault.isEmpty()) {
+            throw new BrokerException(
+                    ErrorCode.DATABASE_UNAVAILABLE, "VPN '" + store.vpn() + "' has no database: " + fault);
+        }
+    }
+
     /** Like {@link #atBoundary} without the wait. */
     public PendingOutcome startAtBoundary(Consumer<VpnState> task) {
         return offer(new BoundaryTask(() -> task.accept(state), timeoutMillis()));

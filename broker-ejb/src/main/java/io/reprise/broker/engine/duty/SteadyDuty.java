@@ -4,6 +4,7 @@ import io.reprise.broker.engine.store.FencedException;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
+import org.jspecify.annotations.Nullable;
 
 /** A duty that never dies: a fault is logged once for each change of its cause, and the next run comes [STYLE 7]. One thread at a time. */
 public final class SteadyDuty implements Runnable {
@@ -24,9 +25,10 @@ public final class SteadyDuty implements Runnable {
             duty.runOnce();
             lastFault = "";
         } catch (StoreUnavailableException | FencedException | BrokerException e) {
-            report(System.Logger.Level.WARNING, e);
+            // An outage fails every task of every VPN, and their stack traces add nothing.
+            report(System.Logger.Level.WARNING, e, null);
         } catch (RuntimeException | Error e) {
-            report(System.Logger.Level.ERROR, e);
+            report(System.Logger.Level.ERROR, e, e);
         }
     }
 
@@ -35,11 +37,11 @@ public final class SteadyDuty implements Runnable {
         return lastFault;
     }
 
-    private void report(System.Logger.Level level, Throwable e) {
+    private void report(System.Logger.Level level, Throwable e, @Nullable Throwable trace) {
         String fault = e.getClass().getName() + ": " + e.getMessage();
         if (!fault.equals(lastFault)) {
             lastFault = fault;
-            LOG.log(level, name + " failed and will be retried: " + fault, e);
+            LOG.log(level, name + " failed and will be retried: " + fault, trace);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.configuration.EngineKeys;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
+import io.reprise.broker.engine.store.LibraryLogFilter;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineThreads;
 import io.reprise.broker.model.definition.OnConflict;
@@ -51,6 +52,7 @@ public class Lifecycle implements BrokerLocator {
     private ThreadPools pools;
 
     private Broker broker;
+    private LibraryLogFilter logFilter;
 
     @PostConstruct
     void start() {
@@ -72,6 +74,7 @@ public class Lifecycle implements BrokerLocator {
         Optional<ClusterMember> member = ServerCluster.member(settings.node());
         pools = new ThreadPools(threadFactory);
         EngineThreads threads = EngineThreads.start(pools);
+        logFilter = LibraryLogFilter.install();
         if (member.isEmpty()) {
             return EngineBroker.openSoon(connector, threads, settings, InstantSource.system());
         }
@@ -83,6 +86,7 @@ public class Lifecycle implements BrokerLocator {
     void stop() {
         broker.close(Duration.ZERO);
         pools.close();
+        logFilter.close();
     }
 
     @Override

@@ -214,7 +214,7 @@ public final class EngineVpn implements MessageVpn {
 
     @Override
     public void requireAvailable() {
-        RecoveryScan.requireDatabase(scope.core());
+        scope.core().requireDatabase();
     }
 
     @Override

@@ -1,8 +1,6 @@
 package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,17 +14,9 @@ final class RecoveryScan {
 
     private RecoveryScan() {}
 
-    static void requireDatabase(VpnCore core) {
-        String fault = core.store().status().fault();
-        if (!fault.isEmpty()) {
-            throw new BrokerException(
-                    ErrorCode.DATABASE_UNAVAILABLE, "VPN '" + core.store().vpn() + "' has no database: " + fault);
-        }
-    }
-
     /** Also fails if the outage begins while the scan waits for the committer. */
     static List<Xid> list(VpnCore core) {
-        requireDatabase(core);
+        core.requireDatabase();
         List<Xid> branches = new ArrayList<>();
         CompletableFuture<CommitOutcome> listed = new CompletableFuture<>();
         core.startAtBoundary(state -> {
@@ -37,7 +27,7 @@ final class RecoveryScan {
         while (!listed.thenApply(outcome -> true)
                 .completeOnTimeout(false, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)
                 .join()) {
-            requireDatabase(core);
+            core.requireDatabase();
         }
         listed.join().orThrow();
         return branches;

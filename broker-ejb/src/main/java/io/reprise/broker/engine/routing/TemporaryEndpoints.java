@@ -214,6 +214,7 @@ public final class TemporaryEndpoints implements Duty {
             }
             releaseTopic.run();
             try {
+                core.requireDatabase();
                 leave(this);
             } catch (BrokerException e) {
                 gone.add(this);

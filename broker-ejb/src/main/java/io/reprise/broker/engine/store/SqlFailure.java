@@ -53,12 +53,14 @@ enum SqlFailure {
         return found;
     }
 
-    /** In one line, for people. */
+    /** In one line, and without the connection's number, so that a repeated cause has the same text. */
     static String text(Throwable failure) {
         SQLException cause = sqlCause(failure);
         Throwable shown = cause == null ? failure : cause;
         String message = shown.getMessage();
-        return message == null ? shown.getClass().getSimpleName() : message.replaceAll("\\s+", " ");
+        return message == null
+                ? shown.getClass().getSimpleName()
+                : message.replaceAll("\\(conn=-?\\d+\\) ?", "").replaceAll("\\s+", " ");
     }
 
     /** Whether the server answered with an error; a lost connection has state 08 or no error number. */

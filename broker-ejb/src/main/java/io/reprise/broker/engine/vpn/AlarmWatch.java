@@ -3,8 +3,10 @@ package io.reprise.broker.engine.vpn;
 import io.reprise.broker.engine.duty.Duty;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.state.VpnFigures;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.Alarms;
+import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -22,6 +24,8 @@ final class AlarmWatch implements Duty {
 
     private static final Duration ROLLBACK_SHOWN = Duration.ofHours(24);
 
+    private static final System.Logger LOG = SafeLogger.of(AlarmWatch.class);
+
     private final VpnLife life;
     private final Alarms alarms;
     private final Supplier<String> databaseFault;
@@ -30,6 +34,7 @@ final class AlarmWatch implements Duty {
     private final OwnerDirectory owners;
     private final SpoolAlarms spools;
     private final StorageAlarm storage = new StorageAlarm();
+    private final OutageReport outage;
     private long oldestPreparedCommitNo;
     private Instant oldestPreparedSince = Instant.EPOCH;
 
@@ -48,6 +53,7 @@ final class AlarmWatch implements Duty {
         this.databaseFault = databaseFault;
         this.clock = clock;
         this.spools = new SpoolAlarms(life, alarms, clock);
+        this.outage = new OutageReport(clock);
     }
 
     /**
@@ -66,6 +72,10 @@ final class AlarmWatch implements Duty {
         String fault = databaseFault.get();
         String failure = life.failure();
         set(AlarmCode.DATABASE_AWAY, !fault.isEmpty(), fault);
+        // All VPNs share the database, and the default VPN always exists.
+        if (life.vpn().equals(Broker.DEFAULT_VPN)) {
+            outage.observe(fault).ifPresent(line -> LOG.log(System.Logger.Level.WARNING, line));
+        }
         set(AlarmCode.VPN_NOT_SERVED, fault.isEmpty() && !failure.isEmpty(), failure);
         standby();
         set(AlarmCode.CLOCK_REFUSED, life.isClockRefused(), "this machine's clock jumped");

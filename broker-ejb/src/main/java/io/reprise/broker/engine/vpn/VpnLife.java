@@ -467,7 +467,7 @@ final class VpnLife implements LocalVpn {
 
     private static void drain(Tenure current, String reason, Duration wait) {
         current.core().dispatch().endAll(reason);
-        boolean settled = current.core().dispatch().awaitSettled(wait);
+        boolean settled = current.core().dispatch().awaitSettled(isInOutage(current) ? Duration.ZERO : wait);
         // Not waited for: what is put in before the end is still written, if the database is there.
         if (settled) {
             current.core().quiesced();
@@ -527,11 +527,16 @@ final class VpnLife implements LocalVpn {
 
     private static void close(Tenure current, String reason, CountDownLatch latch, Duration wait) {
         Rejected stopping = new Rejected(ErrorCode.VPN_DOWN, reason);
-        current.close(stopping, false);
+        current.close(stopping, isInOutage(current));
         if (!await(latch, wait)) {
             current.close(stopping, true);
             await(latch, wait);
         }
+    }
+
+    /** Nothing can be stored in an outage, so waiting would only delay the server's stop. */
+    private static boolean isInOutage(Tenure current) {
+        return !current.databaseFault().isEmpty();
     }
 
     private static boolean await(CountDownLatch latch, Duration wait) {

@@ -7,6 +7,8 @@ import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.management.ReplayLogSettings;
@@ -45,6 +47,7 @@ public final class ObservedVpn {
     private final Map<String, CommitOutcome> scriptedAfter = new HashMap<>();
     private final List<HeldCommit> held = new CopyOnWriteArrayList<>();
     private volatile boolean holding;
+    private volatile boolean inOutage;
     private volatile @Nullable RuntimeException listingFailure;
 
     ObservedVpn(InMemoryBroker engine, String name) {
@@ -68,6 +71,11 @@ public final class ObservedVpn {
 
     public ScriptedLive live() {
         return live;
+    }
+
+    /** Makes the VPN report a database outage to callers that ask. */
+    public void reportOutage() {
+        inOutage = true;
     }
 
     /** Makes every listing of prepared branches throw. */
@@ -238,6 +246,13 @@ public final class ObservedVpn {
 
         public CommitOutcome rollbackPrepared(Xid xid) {
             return call("rollbackPrepared", null, () -> target.rollbackPrepared(xid));
+        }
+
+        public void requireAvailable() {
+            if (inOutage) {
+                throw new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, "the database is down");
+            }
+            target.requireAvailable();
         }
 
         public List<Xid> preparedBranches() {

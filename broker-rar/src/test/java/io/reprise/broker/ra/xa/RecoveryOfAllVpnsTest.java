@@ -88,6 +88,24 @@ class RecoveryOfAllVpnsTest {
     }
 
     @Test
+    void decidesNothingDuringAnOutageInsteadOfWaiting() throws Exception {
+        prepareOfAnEarlierLife(home, "1");
+        work();
+        bean.prepare(Xids.of("2"));
+        Xid[] found = factory.recover(XAResource.TMSTARTRSCAN);
+        List.of(home, orders).forEach(ObservedVpn::reportOutage);
+
+        for (Xid xid : found) {
+            assertXaError(XAException.XAER_RMFAIL, () -> factory.commit(xid, false));
+            assertXaError(XAException.XAER_RMFAIL, () -> factory.rollback(xid));
+            assertXaError(XAException.XAER_RMFAIL, () -> factory.forget(xid));
+        }
+
+        assertThat(found).hasSize(2);
+        assertThat(List.of(home.calls(), orders.calls())).containsOnly(List.of("prepare"));
+    }
+
+    @Test
     void aVpnThatWasDeletedHasNoBranches() throws Exception {
         prepareOfAnEarlierLife(home, "1");
         orders.failListings(new BrokerException(ErrorCode.NOT_FOUND, "VPN 'orders' does not exist"));

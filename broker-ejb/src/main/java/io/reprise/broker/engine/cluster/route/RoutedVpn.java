@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.cluster.route;
 
 import io.reprise.broker.engine.cluster.LinkedDelivery;
+import io.reprise.broker.engine.cluster.NotExecutedException;
 import io.reprise.broker.engine.cluster.delivery.RoutedConnection;
 import io.reprise.broker.engine.cluster.delivery.RoutedConsumers;
 import io.reprise.broker.engine.cluster.link.Target;
@@ -101,9 +102,21 @@ record RoutedVpn(
 
     @Override
     public void requireAvailable() {
-        if (vpn.route().target() instanceof Target.Local) {
-            local.requireAvailable();
-        } else if (!vpn.route().expectsOwner() || (vpn.route().target() == null && isDatabaseDown())) {
+        Target target = vpn.route().target();
+        try {
+            if (target instanceof Target.Remote owner) {
+                VpnCalls.send(owner.link(), caller, new VpnCall.RequireAvailable());
+            } else if (target != null) {
+                local.requireAvailable();
+            }
+        } catch (NotExecutedException failover) {
+            // The owner is changing, which is no outage.
+        }
+        requireOwnerExpected();
+    }
+
+    private void requireOwnerExpected() {
+        if (!vpn.route().expectsOwner() || (vpn.route().target() == null && isDatabaseDown())) {
             throw vpn.route().unavailable();
         }
     }
@@ -115,7 +128,7 @@ record RoutedVpn(
     /** Does not wait during an outage, because the transaction manager scans all its resources on one thread. */
     @Override
     public List<Xid> preparedBranches() {
-        requireAvailable();
+        requireOwnerExpected();
         return VpnCall.Recover.BRANCHES.read(call(new VpnCall.Recover()));
     }
 

@@ -50,6 +50,14 @@ sealed interface VpnCall {
         }
     }
 
+    record RequireAvailable() implements VpnCall {
+        @Override
+        public byte[] run(ClusterEngine engine, Caller caller) {
+            engine.connection(caller).requireAvailable();
+            return new byte[0];
+        }
+    }
+
     record Delete(long expectedVersion) implements VpnCall {
         @Override
         public byte[] run(ClusterEngine engine, Caller caller) {
