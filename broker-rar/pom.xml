@@ -188,4 +188,34 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Repeats the default tests on a cluster node that reaches its VPNs over links -->
+      <id>system</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>linked</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <groups>!system &amp; !campaign &amp; !bench</groups>
+                  <reportNameSuffix>linked</reportNameSuffix>
+                  <systemPropertyVariables>
+                    <reprise.test.linked>true</reprise.test.linked>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

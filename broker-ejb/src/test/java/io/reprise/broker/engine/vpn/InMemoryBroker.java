@@ -12,12 +12,16 @@ import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +34,8 @@ public final class InMemoryBroker implements AutoCloseable {
     private final ScheduledThreadPoolExecutor background = new ScheduledThreadPoolExecutor(4, InMemoryBroker::daemon);
     private final ExecutorService wakeUps = Executors.newCachedThreadPool(InMemoryBroker::daemon);
     private final Set<CompletableFuture<Void>> runningWakeUps = ConcurrentHashMap.newKeySet();
+    private final AtomicLong startedWakeUps = new AtomicLong();
+    private final List<InMemoryNetwork.Port> ports = new ArrayList<>();
     private final InMemoryVpnCatalog catalog;
     private final EngineSettings settings;
     private final InstantSource clock;
@@ -63,8 +69,10 @@ public final class InMemoryBroker implements AutoCloseable {
     }
 
     private EngineBroker join(InMemoryNetwork network, EngineThreads threads, EngineSettings own) {
-        EngineBroker node = EngineBroker.openSoon(
-                () -> catalog, threads, own, clock, new ClusterMember(network.port(own.node()), own.node()));
+        InMemoryNetwork.Port port = network.port(own.node());
+        ports.add(port);
+        ClusterMember member = new ClusterMember(port, own.node(), workers -> task -> track(workers, task));
+        EngineBroker node = EngineBroker.openSoon(() -> catalog, threads, own, clock, member);
         EngineBroker.startFeatures(FeatureHost.of(() -> node));
         InMemoryCluster.soon().until(() -> node.forClients().health().stream().allMatch(HealthCheck::up));
         return node;
@@ -112,9 +120,17 @@ public final class InMemoryBroker implements AutoCloseable {
         }
     }
 
-    /** Waits until the wake-ups that the engine has triggered so far have run. Must not be called from a wake-up. */
+    /**
+     * Waits until the wake-ups that the engine has triggered so far have run, and have crossed the link if there is one. Must not be
+     * called from a wake-up.
+     */
     public void awaitWakeUps() {
-        runningWakeUps.forEach(CompletableFuture::join);
+        long started;
+        do {
+            started = startedWakeUps.get();
+            runningWakeUps.forEach(CompletableFuture::join);
+            ports.forEach(InMemoryNetwork.Port::awaitDelivered);
+        } while (!ports.isEmpty() && startedWakeUps.get() != started);
     }
 
     /** Fences the VPN's store and waits until the VPN is served again. This ends its flows and temporary endpoints. */
@@ -126,11 +142,19 @@ public final class InMemoryBroker implements AutoCloseable {
             Tenure now = life.tenureOrNull();
             return now != null && now != before;
         });
+        if (linkedNode != null) {
+            awaitWakeUps();
+            flush(vpn); // returns when there is a new link
+        }
     }
 
     private void wakeUp(Runnable task) {
+        track(wakeUps, task);
+    }
+
+    private void track(Executor executor, Runnable task) {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        wakeUps.execute(() -> {
+        executor.execute(() -> {
             try {
                 task.run();
             } finally {
@@ -138,6 +162,7 @@ public final class InMemoryBroker implements AutoCloseable {
             }
         });
         runningWakeUps.add(done);
+        startedWakeUps.incrementAndGet();
         runningWakeUps.removeIf(CompletableFuture::isDone);
     }
 

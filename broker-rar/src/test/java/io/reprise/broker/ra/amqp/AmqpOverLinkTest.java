@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Repeats suites of this package on a cluster node that does not own the VPN. */
 @OverLink
-@Tag("campaign")
+@Tag("system")
 class AmqpOverLinkTest {
     @Nested
     class RemoteQueueSuite extends RemoteQueueTest {}

@@ -119,12 +119,14 @@ public final class ObservedEndpoint {
                 .toList();
     }
 
-    /** Records the failure if the delivery is this endpoint's. */
-    void failed(Delivery delivery) {
-        if (sessions.stream().anyMatch(session -> session.find(delivery.token()) != null)) {
-            releases.incrementAndGet();
-            engine.flush(vpn);
-        }
+    /** Ask before settling: a session on a link forgets a delivery when it is settled. */
+    boolean has(Delivery delivery) {
+        return sessions.stream().anyMatch(session -> session.find(delivery.token()) != null);
+    }
+
+    void recordFailure() {
+        releases.incrementAndGet();
+        engine.flush(vpn);
     }
 
     Flow observe(BindRequest request, Flow flow) {

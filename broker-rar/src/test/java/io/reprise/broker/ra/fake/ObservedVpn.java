@@ -230,8 +230,11 @@ public final class ObservedVpn {
         }
 
         public PendingOutcome fail(Delivery delivery) {
+            List<ObservedEndpoint> sources = endpoints.values().stream()
+                    .filter(endpoint -> endpoint.has(delivery))
+                    .toList();
             PendingOutcome outcome = target.fail(delivery);
-            endpoints.values().forEach(endpoint -> endpoint.failed(delivery));
+            sources.forEach(ObservedEndpoint::recordFailure);
             return outcome;
         }
 
