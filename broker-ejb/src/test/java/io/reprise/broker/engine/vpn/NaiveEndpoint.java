@@ -149,6 +149,15 @@ final class NaiveEndpoint {
         }
     }
 
+    /** Deliveries in prepared transactions whose sessions are open. */
+    final List<Hand> prepared = new ArrayList<>();
+
+    /** Whether another flow has a delivery that has not ended, for which a consumer of an exclusive endpoint waits. */
+    boolean isRunningElsewhere(Object flow) {
+        return live.values().stream().anyMatch(item -> item.hand != null && item.hand.flow != flow)
+                || prepared.stream().anyMatch(hand -> hand.flow != flow && has(hand.item));
+    }
+
     boolean inOrder() {
         return exclusive || onDemand;
     }
@@ -217,6 +226,7 @@ final class NaiveEndpoint {
             fail();
         }
         live.values().forEach(item -> item.hand = null);
+        prepared.clear();
         setAside.putAll(live);
         live.clear();
         state = ReplayState.INITIALIZING;
@@ -265,6 +275,7 @@ final class NaiveEndpoint {
 
     void fail() {
         live.values().forEach(item -> item.hand = null);
+        prepared.clear();
         live.values().removeIf(item -> item.copy);
         live.putAll(setAside);
         live.putAll(heldBack);

@@ -269,6 +269,9 @@ final class ReplayModelRun extends ReplayModelWorld {
                 // The same message may be twice among them: delivered before a replay, and again after that failed.
                 if (means(hand)) {
                     meant.add(hand);
+                    if (hand.item.hand != null) {
+                        hand.on.prepared.add(hand.item.hand);
+                    }
                     hand.item.taken();
                     hand.item.branch = branch;
                 }
@@ -290,6 +293,7 @@ final class ReplayModelRun extends ReplayModelWorld {
         awaitRecovery();
         if (fate.isDone()) {
             branches.remove(branch);
+            meant.forEach(hand -> hand.on.prepared.removeIf(running -> running.item == hand.item));
             meant.stream().filter(hand -> hand.on.has(hand.item)).toList().forEach(hand -> {
                 Item item = hand.item;
                 item.branch = null;
@@ -313,6 +317,7 @@ final class ReplayModelRun extends ReplayModelWorld {
                 .filter(hand -> hand.session == consumer.session && hand.isCurrent())
                 .toList();
         consumer.session.close();
+        consumer.on.prepared.removeIf(hand -> hand.session == consumer.session);
         settle();
         own.forEach(this::released);
         hands.removeAll(own);

@@ -98,7 +98,7 @@ abstract class ReplayModelWorld implements AutoCloseable {
             long inFlight = hands.stream()
                     .filter(hand -> hand.flow == flow && hand.isCurrent())
                     .count();
-            return active && inFlight < on.maxUnacked;
+            return active && inFlight < on.maxUnacked && !(on.exclusive && on.isRunningElsewhere(flow));
         }
     }
 
@@ -241,6 +241,7 @@ abstract class ReplayModelWorld implements AutoCloseable {
 
     void lostMemory() {
         endpoints.forEach(on -> on.crash(marking));
+        endpoints.forEach(on -> on.prepared.clear());
         hands.clear();
         consumers.forEach(Consumer::bind);
         settle();
