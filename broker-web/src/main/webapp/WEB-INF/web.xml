@@ -27,6 +27,9 @@
   <listener>
     <listener-class>io.reprise.broker.web.undertow.SempRoot</listener-class>
   </listener>
+  <listener>
+    <listener-class>io.reprise.broker.web.undertow.UnavailableFilter</listener-class>
+  </listener>
 
   <!-- Live streams (spec 3.4): their servlet and WebSocket, on the server's executors. -->
   <listener>

@@ -19,7 +19,7 @@ public final class ErrorAnswers {
     public static final String PROBLEM_JSON = "application/problem+json";
 
     private static final String SEMP_PREFIX = "SEMP/";
-    static final String RETRY_AFTER_SECONDS = "1";
+    public static final String RETRY_AFTER_SECONDS = "1";
 
     private ErrorAnswers() {}
 

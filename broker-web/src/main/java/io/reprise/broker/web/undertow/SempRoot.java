@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SempRoot implements ServletContextListener {
     private static final System.Logger LOG = SafeLogger.of(SempRoot.class);
-    private static final String DEFAULT_HOST = "org.wildfly.undertow.default-server.default-host";
+    static final String DEFAULT_HOST = "org.wildfly.undertow.default-server.default-host";
 
     private @Nullable Object host;
 

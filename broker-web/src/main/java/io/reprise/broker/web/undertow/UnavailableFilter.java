@@ -1,0 +1,196 @@
+package io.reprise.broker.web.undertow;
+
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.web.broker.ServerServices;
+import io.reprise.broker.web.error.ErrorAnswers;
+import io.reprise.broker.web.settings.WebSettings;
+import io.undertow.server.DefaultResponseListener;
+import io.undertow.server.HttpHandler;
+import io.undertow.server.HttpServerExchange;
+import io.undertow.server.handlers.CanonicalPathHandler;
+import io.undertow.servlet.api.Deployment;
+import io.undertow.servlet.spec.ServletContextImpl;
+import io.undertow.util.Headers;
+import io.undertow.util.StatusCodes;
+import jakarta.servlet.ServletContextEvent;
+import jakarta.servlet.ServletContextListener;
+import java.lang.reflect.Field;
+import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers the API's requests with 503 while the web module is not deployed or the server is suspended. WildFly would send a 404 page or
+ * an empty 503. The web module stops first, so the filter is registered with the host and outlives it: until the next deployment starts,
+ * or for {@link #LINGER}. Named in {@code web.xml}.
+ */
+public final class UnavailableFilter implements ServletContextListener {
+    private static final System.Logger LOG = SafeLogger.of(UnavailableFilter.class);
+    private static final Duration LINGER = Duration.ofMinutes(5);
+    private static final String TEXT = "The broker is starting or stopping on this server";
+
+    private final boolean sempAtRoot = WebSettings.sempAtRoot(System.getProperties());
+    private volatile @Nullable Long stoppedNanos;
+    private volatile @Nullable Registration registration;
+
+    @Override
+    public void contextInitialized(ServletContextEvent event) {
+        Object host = ServerServices.find(SempRoot.DEFAULT_HOST);
+        if (host == null || !(event.getServletContext() instanceof ServletContextImpl context)) {
+            return;
+        }
+        try {
+            // No class of the deployment can be loaded once it has stopped.
+            Stream.of(true, false).forEach(semp -> body(semp, "GET", "/"));
+            Registration added = new Registration(host, context.getDeployment());
+            added.add();
+            registration = added;
+        } catch (ReflectiveOperationException unsupported) {
+            LOG.log(System.Logger.Level.WARNING, "Cannot answer requests with 503 while the broker stops", unsupported);
+        }
+    }
+
+    @Override
+    public void contextDestroyed(ServletContextEvent event) {
+        stoppedNanos = System.nanoTime();
+        Registration added = registration;
+        try {
+            if (added != null) {
+                added.outliveHost();
+            }
+        } catch (ReflectiveOperationException | RuntimeException unsupported) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Cannot answer requests with 503 after the HTTP host has stopped",
+                    unsupported);
+        }
+    }
+
+    private static byte[] body(boolean semp, String method, String uri) {
+        return ErrorAnswers.body(semp, ErrorCode.VPN_DOWN, StatusCodes.SERVICE_UNAVAILABLE, TEXT, method, uri);
+    }
+
+    /** The host's classes are in a private module, hence the reflection. */
+    private final class Registration implements DefaultResponseListener {
+        private final Object host;
+        private final Deployment own;
+        private final String contextPath;
+        private final Class<?> filterType;
+        private final Object filter;
+
+        /** The host's live view. */
+        private final Set<?> deployments;
+
+        Registration(Object host, Deployment own) throws ReflectiveOperationException {
+            this.host = host;
+            this.own = own;
+            contextPath = own.getDeploymentInfo().getContextPath();
+            deployments = (Set<?>) host.getClass().getMethod("getDeployments").invoke(host);
+            ClassLoader loader = host.getClass().getClassLoader();
+            filterType = loader.loadClass("org.wildfly.extension.undertow.UndertowFilter");
+            filter = Proxy.newProxyInstance(
+                    loader, new Class<?>[] {filterType}, (proxy, method, arguments) -> switch (method.getName()) {
+                        case "wrap" -> (HttpHandler) exchange -> handle(exchange, (HttpHandler) arguments[0]);
+                        // Innermost, so that the administrator's filters also apply to these answers.
+                        case "getPriority" -> Integer.MAX_VALUE;
+                        case "equals" -> proxy == arguments[0];
+                        case "hashCode" -> System.identityHashCode(proxy);
+                        default -> "Reprise's 503 filter";
+                    });
+        }
+
+        void add() throws ReflectiveOperationException {
+            host.getClass().getMethod("addFilter", filterType).invoke(host, filter);
+        }
+
+        /** At a shutdown, open connections outlast the host and its filters, so they are answered in front of it. */
+        void outliveHost() throws ReflectiveOperationException {
+            Object server = host.getClass().getMethod("getServer").invoke(host);
+            Set<?> hosts = (Set<?>) server.getClass().getMethod("getHosts").invoke(server);
+            CanonicalPathHandler front = (CanonicalPathHandler) field(field(server, "root"), "next");
+            HttpHandler next = front.getNext();
+            front.setNext(new HttpHandler() {
+                @Override
+                public void handleRequest(HttpServerExchange exchange) throws Exception {
+                    if (!hosts.contains(host) && isApi(exchange.getRequestPath())) {
+                        refuse(exchange);
+                        return;
+                    }
+                    if (front.getNext() == this && isObsolete()) {
+                        front.setNext(next);
+                    }
+                    next.handleRequest(exchange);
+                }
+            });
+        }
+
+        private static Object field(Object owner, String name) throws ReflectiveOperationException {
+            Field field = owner.getClass().getDeclaredField(name);
+            field.setAccessible(true);
+            return field.get(owner);
+        }
+
+        private void handle(HttpServerExchange exchange, HttpHandler next) throws Exception {
+            if (deployments.contains(own)) {
+                if (isApi(exchange.getRequestPath())) {
+                    exchange.addDefaultResponseListener(this);
+                }
+            } else if (isObsolete()) {
+                host.getClass().getMethod("removeFilter", filterType).invoke(host, filter);
+            } else if (isApi(exchange.getRequestPath())) {
+                refuse(exchange);
+                return;
+            }
+            next.handleRequest(exchange);
+        }
+
+        private boolean isObsolete() {
+            Long stopped = stoppedNanos;
+            return stopped != null
+                    && (System.nanoTime() - stopped > LINGER.toNanos()
+                            || deployments.stream()
+                                    .anyMatch(other -> ((Deployment) other)
+                                            .getDeploymentInfo()
+                                            .getContextPath()
+                                            .equals(contextPath)));
+        }
+
+        private boolean isApi(String path) {
+            return isBelow(path, contextPath) || (sempAtRoot && isBelow(path, SempRootHandler.PATH));
+        }
+
+        private static boolean isBelow(String path, String prefix) {
+            return path.startsWith(prefix) && path.startsWith("/", prefix.length());
+        }
+
+        /** Called when a request ends without a body. A 404 means that the module stopped after the request had passed the filter. */
+        @Override
+        public boolean handleDefaultResponse(HttpServerExchange exchange) {
+            int status = exchange.getStatusCode();
+            boolean refused = !exchange.isResponseStarted()
+                    && (status == StatusCodes.SERVICE_UNAVAILABLE
+                            || (status == StatusCodes.NOT_FOUND && !deployments.contains(own)));
+            if (refused) {
+                refuse(exchange);
+            }
+            return refused;
+        }
+
+        private void refuse(HttpServerExchange exchange) {
+            String path = exchange.getRequestPath();
+            boolean semp = !isBelow(path, contextPath) || ErrorAnswers.isSemp(path.substring(contextPath.length()));
+            exchange.setStatusCode(StatusCodes.SERVICE_UNAVAILABLE)
+                    .getResponseHeaders()
+                    .put(Headers.CONTENT_TYPE, semp ? "application/json" : ErrorAnswers.PROBLEM_JSON)
+                    .put(Headers.CACHE_CONTROL, "no-store")
+                    .put(Headers.RETRY_AFTER, ErrorAnswers.RETRY_AFTER_SECONDS);
+            exchange.getResponseSender()
+                    .send(ByteBuffer.wrap(
+                            body(semp, exchange.getRequestMethod().toString(), exchange.getRequestURI())));
+        }
+    }
+}
