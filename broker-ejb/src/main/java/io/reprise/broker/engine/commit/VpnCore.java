@@ -23,13 +23,18 @@ import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.memory.MemoryAccount;
 import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.memory.MemoryHolder;
+import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.session.SessionRecords;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -59,6 +64,8 @@ public final class VpnCore {
     private final InstantSource clock;
     private final CommitCounters counters;
     private final CommitListener listener;
+    private final MemoryBudget memory;
+    private final List<MemoryAccount> caches = new CopyOnWriteArrayList<>();
     private volatile LiveFeed live = LiveFeed.NONE;
 
     public VpnCore(
@@ -81,6 +88,7 @@ public final class VpnCore {
         this.routing = routing;
         this.settings = settings;
         this.reader = new MessageReader(store, state.entries(), settings.cacheBytes());
+        this.memory = memory;
         reader.chargeTo(memory);
         PresentedMarks marks = new PresentedMarks(settings.leastMarkAge(), settings.forcedMarkAge());
         this.intake =
@@ -128,9 +136,17 @@ public final class VpnCore {
         intake.close(outcome);
     }
 
+    /** Opens the account of a cache that lasts as long as this core. */
+    public MemoryAccount openCache(MemoryHolder holder) {
+        MemoryAccount account = memory.open(MemoryUse.CACHE, holder);
+        caches.add(account);
+        return account;
+    }
+
     /** Gives the caches' memory back, once the committer has ended. */
     public void releaseMemory() {
         reader.close();
+        caches.forEach(MemoryAccount::close);
     }
 
     public VpnStore store() {

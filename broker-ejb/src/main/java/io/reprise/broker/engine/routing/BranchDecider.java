@@ -38,12 +38,13 @@ final class BranchDecider {
     private final VpnState state;
     private final Acceptance acceptance;
     private final LogRoom log;
-    private final RecentBranches recent = new RecentBranches();
+    private final RecentBranches recent;
 
-    BranchDecider(VpnState state, Acceptance acceptance, LogRoom log) {
+    BranchDecider(VpnState state, Acceptance acceptance, LogRoom log, RecentBranches recent) {
         this.state = state;
         this.acceptance = acceptance;
         this.log = log;
+        this.recent = recent;
     }
 
     RecentBranches recent() {

@@ -23,7 +23,7 @@ public final class Publishing {
     public Publishing(VpnCore core, VpnState state) {
         this.core = core;
         this.acceptance = new Acceptance(core, state);
-        this.branches = new BranchDecider(state, acceptance, core.log());
+        this.branches = new BranchDecider(state, acceptance, core.log(), new RecentBranches(core));
     }
 
     /** Returns the operations that store direct messages and snapshots. */

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.routing;
 
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.model.memory.MemoryAccount;
 import io.reprise.broker.model.publish.BranchId;
 import java.util.List;
 import java.util.Map;
@@ -8,27 +10,31 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the bodies of prepared branches until their second phase, which then needs no read. A branch that is missing here is read from the
- * log. The committer writes; any thread reads.
+ * log. Thread-safe.
  */
 final class RecentBranches {
     private static final long MAX_BYTES = 16 << 20;
 
     private final Map<BranchId, BranchCompletion> commits = new ConcurrentHashMap<>();
-    private long sizeBytes;
+    private final MemoryAccount memory;
+
+    RecentBranches(VpnCore core) {
+        memory = core.openCache(reason -> commits.keySet().forEach(this::remove));
+    }
 
     /** Called once the branch is on disk. */
-    void add(BranchId branch, List<BranchBody> bodies) {
+    synchronized void add(BranchId branch, List<BranchBody> bodies) {
         BranchCompletion commit = new BranchCompletion(branch, true, bodies, null);
-        if (sizeBytes + commit.entryBytes() <= MAX_BYTES) {
+        if (memory.heldBytes() + commit.entryBytes() <= MAX_BYTES) {
             commits.put(branch, commit);
-            sizeBytes += commit.entryBytes();
+            memory.add(commit.entryBytes());
         }
     }
 
-    void remove(BranchId branch) {
+    synchronized void remove(BranchId branch) {
         BranchCompletion commit = commits.remove(branch);
         if (commit != null) {
-            sizeBytes -= commit.entryBytes();
+            memory.release(commit.entryBytes());
         }
     }
 

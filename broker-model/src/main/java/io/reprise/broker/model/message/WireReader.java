@@ -25,6 +25,10 @@ public final class WireReader {
         return position < end;
     }
 
+    public int remaining() {
+        return end - position;
+    }
+
     public int position() {
         return position;
     }

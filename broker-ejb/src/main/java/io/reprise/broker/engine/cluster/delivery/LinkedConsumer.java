@@ -21,6 +21,7 @@ abstract class LinkedConsumer implements LinkedOwner.Target {
     final long id;
     private final Deque<Arrival> inbox = new ArrayDeque<>(2);
     private final Map<Long, DeliveryCopy> unsettled = new HashMap<>();
+    private long inboxBytes;
     private long generation;
     private long taken;
     private boolean closed;
@@ -41,6 +42,9 @@ abstract class LinkedConsumer implements LinkedOwner.Target {
     /** A notice is in the inbox. Called without the monitor. */
     abstract void arrived();
 
+    /** Called with the monitor. */
+    void inboxResized(long bytes) {}
+
     /** The flow or this consumer has closed. Called without the monitor, possibly more than once. */
     abstract void stopped();
 
@@ -51,6 +55,7 @@ abstract class LinkedConsumer implements LinkedOwner.Target {
                 return;
             }
             inbox.add(new Arrival(notice, frame));
+            resizeInbox(frame.remaining());
         }
         arrived();
     }
@@ -64,7 +69,16 @@ abstract class LinkedConsumer implements LinkedOwner.Target {
     }
 
     final synchronized @Nullable Arrival nextArrival() {
-        return inbox.poll();
+        Arrival arrival = inbox.poll();
+        if (arrival != null) {
+            resizeInbox(-arrival.frame().remaining());
+        }
+        return arrival;
+    }
+
+    private void resizeInbox(long addedBytes) {
+        inboxBytes += addedBytes;
+        inboxResized(inboxBytes);
     }
 
     final synchronized DeliveryCopy accept(Arrival arrival) {
@@ -92,6 +106,7 @@ abstract class LinkedConsumer implements LinkedOwner.Target {
     final synchronized void revoke() {
         generation++;
         inbox.clear();
+        resizeInbox(-inboxBytes);
         owner.send(Command.REVOKE.to(id).writeVarLong(taken));
     }
 

@@ -6,6 +6,8 @@ import io.reprise.broker.model.consumer.RemoteReceiver;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.memory.MemoryAccount;
+import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.work.SerialWork;
@@ -20,6 +22,10 @@ final class LinkedReceiver extends LinkedConsumer implements RemoteReceiver {
     private final RoutedConnection connection;
     private final DeliveryHandler handler;
     private final SerialWork work;
+
+    /** The inbox counts as a cache, because the owner can take its messages back and send them again. */
+    private final MemoryAccount memory;
+
     private final AtomicBoolean ended = new AtomicBoolean();
     private int credit;
     private boolean draining;
@@ -33,6 +39,24 @@ final class LinkedReceiver extends LinkedConsumer implements RemoteReceiver {
         this.handler = handler;
         work = new SerialWork(
                 executor, this::run, () -> end(new FlowEnd(ErrorCode.VPN_DOWN, "the server is stopping")));
+        memory = owner.link().memory().open(MemoryUse.CACHE, reason -> dropInbox());
+    }
+
+    @Override
+    void inboxResized(long bytes) {
+        memory.set(bytes);
+    }
+
+    /** The credit is granted again when the consumer's executor next runs, which a stalled connection delays. */
+    private void dropInbox() {
+        synchronized (this) {
+            if (!hasArrival()) {
+                return;
+            }
+            revoke();
+            grantDue = true;
+        }
+        work.signal();
     }
 
     @Override
@@ -148,10 +172,12 @@ final class LinkedReceiver extends LinkedConsumer implements RemoteReceiver {
     @Override
     void arrived() {
         work.signal();
+        memory.shrinkCaches();
     }
 
     @Override
     void stopped() {
+        memory.close();
         if (!ended.get()) {
             revoke();
             work.signal();

@@ -193,7 +193,7 @@ public final class ClusterRoutes implements Routes, Membership {
                 links,
                 settings.publishTimeout(),
                 () -> deleted.getAsBoolean() ? missing(name) : absence());
-        SendQueue sends = new SendQueue(route, workers);
+        SendQueue sends = new SendQueue(route, workers, MemoryBudget.of(engine.local()));
         return new ClusterVpn(
                 route,
                 sends,

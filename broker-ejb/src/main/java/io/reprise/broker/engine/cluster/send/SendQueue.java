@@ -6,6 +6,8 @@ import io.reprise.broker.engine.cluster.link.Target;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.memory.MemoryAccount;
+import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Unknown;
@@ -43,6 +45,8 @@ public final class SendQueue {
 
     private final OwnerRoute route;
     private final Executor workers;
+    private final MemoryBudget budget;
+    private final MemoryAccount memory;
     private final SerialWork resumption;
     private final Queue<Queued> waiting = new PriorityQueue<>(Comparator.comparingLong(Queued::number));
     private final Set<PendingSend> unanswered = ConcurrentHashMap.newKeySet();
@@ -56,9 +60,11 @@ public final class SendQueue {
 
     private record Queued(long number, long creditBytes, PendingSend send) {}
 
-    public SendQueue(OwnerRoute route, Executor workers) {
+    public SendQueue(OwnerRoute route, Executor workers, MemoryBudget budget) {
         this.route = route;
         this.workers = workers;
+        this.budget = budget;
+        this.memory = budget.openQueued();
         this.resumption = new SerialWork(workers, this::resume);
     }
 
@@ -152,7 +158,7 @@ public final class SendQueue {
     private synchronized boolean takeCredit(long bytes) {
         long deadlineNanos = System.nanoTime() + route.timeout().toNanos();
         boolean interrupted = false;
-        while (usedBytes >= CREDIT_BYTES && deadlineNanos - System.nanoTime() > 0) {
+        while (!hasCredit() && deadlineNanos - System.nanoTime() > 0) {
             try {
                 TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
             } catch (InterruptedException e) {
@@ -162,9 +168,15 @@ public final class SendQueue {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
-        boolean granted = usedBytes < CREDIT_BYTES;
+        boolean granted = hasCredit();
         usedBytes += granted ? bytes : 0;
+        memory.set(usedBytes);
         return granted;
+    }
+
+    /** An empty queue always has credit, because only its own answers wake a waiting sender. */
+    private boolean hasCredit() {
+        return usedBytes == 0 || (usedBytes < CREDIT_BYTES && !budget.isQueueShareUsed());
     }
 
     /** A new owner is used only when the previous one has no request left that could come back. */
@@ -203,6 +215,7 @@ public final class SendQueue {
         if (queued.creditBytes() > 0) {
             synchronized (this) {
                 usedBytes -= queued.creditBytes();
+                memory.set(usedBytes);
                 notifyAll();
             }
         }
