@@ -1,0 +1,41 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.engine.vpn.Acl;
+import io.reprise.broker.model.access.DefaultAction;
+import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.object.ObjectName;
+import java.util.Map;
+
+/** Changes the rights of {@link World#USER}. */
+final class AccessSteps {
+    private static final ObjectName PROFILE = ObjectName.of(ObjectKind.ACL_PROFILE, World.USER);
+
+    private AccessSteps() {}
+
+    static void createUser(VpnAdministration vpn) {
+        vpn.objects().create(PROFILE, Acl.rules(DefaultAction.ALLOW, DefaultAction.ALLOW));
+        vpn.objects().create(ObjectName.of(ObjectKind.CLIENT_USERNAME, World.USER), Acl.withProfile(World.USER));
+    }
+
+    static Step draw(Dice dice) {
+        return dice.percent(50)
+                ? new SetRights(dice.percent(60), dice.percent(60))
+                : new EndpointSteps.Configure(
+                        dice.endpoint(),
+                        Map.of("permission", dice.pick("consume", "consume", "read-only", "no-access")));
+    }
+
+    record SetRights(boolean publish, boolean subscribe) implements Step {
+        @Override
+        public void apply(World world) {
+            world.administration().objects().change(PROFILE, Acl.rules(action(publish), action(subscribe)), -1);
+            world.ledger.mayPublish = publish;
+            world.ledger.maySubscribe = subscribe;
+        }
+
+        private static DefaultAction action(boolean allowed) {
+            return allowed ? DefaultAction.ALLOW : DefaultAction.DISALLOW;
+        }
+    }
+}

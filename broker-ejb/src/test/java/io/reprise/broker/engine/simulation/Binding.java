@@ -1,0 +1,61 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A flow, with the clients that are its sessions. */
+final class Binding {
+    final ConsumerSteps.Bind request;
+    final EndpointLedger endpoint;
+    final MessageVpn vpn;
+    final Flow flow;
+    final List<Client> clients = new ArrayList<>();
+    final long boundMillis;
+    boolean open = true;
+    int sessionsOpened;
+
+    /** The step in which the broker ended it. */
+    int endedStep = -1;
+
+    Binding(ConsumerSteps.Bind request, EndpointLedger endpoint, MessageVpn vpn, Flow flow) {
+        this.request = request;
+        this.endpoint = endpoint;
+        this.vpn = vpn;
+        this.flow = flow;
+        this.boundMillis = endpoint.ledger.nowMillis();
+    }
+
+    /** Whether the access rules let {@link World#USER} consume from the endpoint. */
+    static boolean isPermitted(EndpointLedger endpoint) {
+        return endpoint.settings.permission() == Permission.CONSUME
+                && (endpoint.kind() == EndpointKind.QUEUE || endpoint.ledger.maySubscribe);
+    }
+
+    boolean isRevoked() {
+        return request.restricted() && !isPermitted(endpoint);
+    }
+
+    boolean selects(Copy copy) {
+        return request.selection().selects(copy);
+    }
+
+    Stream<Held> held() {
+        return clients.stream().flatMap(client -> client.held.stream());
+    }
+
+    /** Returns how many more deliveries {@code maxDeliveredUnackedMsgsPerFlow} allows. */
+    long room() {
+        return endpoint.settings.maxDeliveredUnackedMsgsPerFlow()
+                - held().filter(held -> !held.isVoid()).count();
+    }
+
+    void close() {
+        open = false;
+        flow.close();
+    }
+}

@@ -1,0 +1,133 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.publish.PendingOutcome;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** One consumer session. Its callbacks run on the simulation's thread, and it settles only when a step tells it to. */
+abstract class Client {
+    /** The SPI paths that the protocols use. */
+    enum Kind {
+        /** A synchronous Jakarta Messaging receive. */
+        POLLING,
+        /** A bean, a message listener, an HTTP consumer or a webhook. */
+        PUSHED,
+        /** A bean with several messages per transaction. */
+        BATCHING,
+        /** An AMQP link or an MQTT session. */
+        REMOTE
+    }
+
+    final int slot;
+    final Binding binding;
+    final List<Held> held = new ArrayList<>();
+
+    /** How many more messages it wants. */
+    int credit;
+
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+    private final Queue<Delivery> arrivals = new ArrayDeque<>();
+
+    Client(int slot, Binding binding) {
+        this.slot = slot;
+        this.binding = binding;
+    }
+
+    static Client open(int slot, Binding binding) {
+        Client client = switch (binding.request.kind()) {
+            case POLLING -> new PollingClient(slot, binding);
+            case PUSHED -> new PushedClient(slot, binding);
+            case BATCHING -> new BatchingClient(slot, binding);
+            case REMOTE -> new RemoteClient(slot, binding);
+        };
+        binding.clients.add(client);
+        binding.sessionsOpened++;
+        return client;
+    }
+
+    void addCredit(int messages) {
+        credit += messages;
+    }
+
+    void revokeCredit() {
+        credit = 0;
+    }
+
+    /** Whether the broker owes it the next message that it may receive. */
+    boolean isWaiting() {
+        return credit > 0;
+    }
+
+    boolean isRemote() {
+        return false;
+    }
+
+    /** Runs the callbacks that are due, and returns whether anything happened. */
+    boolean run() {
+        boolean any = hasTasks();
+        for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+            task.run();
+        }
+        return any;
+    }
+
+    final boolean hasTasks() {
+        return !tasks.isEmpty();
+    }
+
+    final Executor executor() {
+        return tasks::add;
+    }
+
+    final void arrived(Delivery delivery) {
+        arrivals.add(delivery);
+    }
+
+    final @Nullable Delivery nextArrival() {
+        return arrivals.poll();
+    }
+
+    Held hold(Copy copy, Delivery delivery) {
+        Held taken = new Held(this, copy, delivery);
+        held.add(taken);
+        if (copy.present) {
+            copy.holder = taken;
+            copy.minAttempts = delivery.deliveryCount() - 1;
+            copy.maxAttempts = copy.minAttempts;
+        }
+        return taken;
+    }
+
+    /** Returns the deliveries that a step settles together: up to so many of the oldest. */
+    List<Held> oldest(int count) {
+        return List.copyOf(held.subList(0, Math.min(count, held.size())));
+    }
+
+    abstract PendingOutcome settle(Delivery delivery, Outcome outcome);
+
+    /** Returns what a work unit acknowledges for the delivery; null if nothing. */
+    @Nullable
+    Delivery enlist(Delivery delivery) {
+        return delivery;
+    }
+
+    /** Closes the session in an orderly way. */
+    abstract void close();
+
+    /** Records what an orderly close means for an unsettled delivery. */
+    void closedWith(Held unsettled) {
+        unsettled.failed();
+    }
+
+    @Override
+    public String toString() {
+        return "consumer " + slot;
+    }
+}

@@ -1,0 +1,149 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.delivery.DeadLetter;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.replay.ReplayState;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Compares the broker's listing of each endpoint with the ledger: nothing is lost, and nothing is stored twice or without a confirmed
+ * send. It records what the broker may do by itself, which is dead-lettering and advancing a replay.
+ */
+final class Conservation {
+    private static final int PAGE = 1_000;
+
+    private final World world;
+
+    Conservation(World world) {
+        this.world = world;
+    }
+
+    void reconcile() {
+        VpnAdministration vpn = world.monitor();
+        for (EndpointLedger endpoint : world.ledger.endpoints()) {
+            ReplayState replay = endpoint.replay == null
+                    ? ReplayState.NONE
+                    : vpn.replays().status(endpoint.kind(), endpoint.name).state();
+            endpoint.withdrawn.clear();
+            followReplay(endpoint, replay);
+            compare(endpoint, list(endpoint));
+            if (replay == ReplayState.COMPLETE) {
+                Violation.check(
+                        endpoint.copies.stream().noneMatch(copy -> copy.replayed),
+                        "replay completed early",
+                        "%s remain",
+                        endpoint.copies);
+                ReplayLedger.complete(endpoint);
+            }
+            endpoint.bindings.forEach(Conservation::followFlow);
+        }
+    }
+
+    private void followReplay(EndpointLedger endpoint, ReplayState state) {
+        if (state == ReplayState.FAILED) {
+            Violation.check(endpoint.replay.trimmed, "replay failed", "on %s", endpoint.name);
+            endpoint.copies.stream().filter(this::diedBeforeFailure).toList().forEach(endpoint::deadLetter);
+            endpoint.copies.stream().filter(copy -> copy.replayed).forEach(endpoint.withdrawn::add);
+            ReplayLedger.fail(endpoint);
+        } else if (endpoint.replay != null) {
+            endpoint.copies.stream()
+                    .filter(Copy::awaitsReplay)
+                    .forEach(copy -> copy.sinceStep = endpoint.ledger.step());
+            endpoint.replay.holdsBack = state.holdsBack();
+        }
+    }
+
+    /** A copy can be dead-lettered in the step in which its replay fails. Only the dead message queue shows which came first. */
+    private boolean diedBeforeFailure(Copy copy) {
+        if (!copy.replayed || !copy.mayDie()) {
+            return false;
+        }
+        EndpointLedger queue = copy.endpoint.deadMessageQueue().orElseThrow();
+        Copy letter = copy.deadLetteredTo(queue);
+        return list(queue).stream().filter(view -> isListedBy(letter, view)).count()
+                > queue.copies.stream()
+                        .filter(known -> known.sent == copy.sent && known.firstOrigin.equals(letter.firstOrigin))
+                        .count();
+    }
+
+    private List<MessageView> list(EndpointLedger endpoint) {
+        return world.monitor().messages(endpoint.kind(), endpoint.name).after(0, PAGE);
+    }
+
+    private static void followFlow(Binding binding) {
+        binding.flow.end().filter(end -> binding.open).ifPresent(end -> {
+            Violation.check(binding.isRevoked(), "flow ended", "%s: %s", binding.request, end);
+            binding.open = false;
+            binding.endedStep = binding.endpoint.ledger.step();
+        });
+    }
+
+    private static void compare(EndpointLedger endpoint, List<MessageView> listing) {
+        Set<Copy> missing = new LinkedHashSet<>(endpoint.copies);
+        for (MessageView view : listing) {
+            Copy copy = missing.stream()
+                    .filter(each -> isListedBy(each, view))
+                    .findFirst()
+                    .orElse(null);
+            Violation.check(copy != null, "unexpected message", "%s lists %s", endpoint.name, view);
+            missing.remove(copy);
+            if (copy.replayed && copy.view == null) {
+                copy.expiresMillis = Copy.expiry(endpoint, copy.sent.replayTtlMillis());
+            }
+            copy.msgId = view.msgId();
+            copy.view = view;
+        }
+        for (Copy copy : missing) {
+            if (!copy.awaitsReplay()) {
+                Violation.check(copy.mayDie(), "lost message", "%s is gone", copy);
+                endpoint.deadLetter(copy);
+            }
+        }
+    }
+
+    /** A moved message has a new id, and is recognised by its original id and its history. */
+    private static boolean isListedBy(Copy copy, MessageView view) {
+        if (copy.msgId != 0) {
+            return copy.msgId == view.msgId();
+        }
+        return copy.sent.msgId() == view.replicationGroupMsgId().msgId()
+                && view.deadLetter()
+                        .map(DeadLetter::endpointName)
+                        .orElse(copy.firstOrigin)
+                        .equals(copy.firstOrigin);
+    }
+
+    /** Returns the message that was delivered, which no other consumer may have. */
+    static Copy identify(Client client, Delivery delivery) {
+        EndpointLedger endpoint = client.binding.endpoint;
+        boolean replayed = delivery.replay() > 0;
+        int number = Send.numberOf(delivery.message());
+        Copy copy = Stream.concat(endpoint.copies.stream(), endpoint.withdrawn.stream())
+                .filter(each -> each.msgId == delivery.msgId() && each.replayed == replayed)
+                .findFirst()
+                .orElse(null);
+        Violation.check(
+                copy != null,
+                "unexpected delivery",
+                "%s got #%d, which %s does not owe",
+                client,
+                number,
+                endpoint.name);
+        Violation.check(!copy.isTaken(), "delivered twice", "%s got %s", client, copy);
+        Violation.check(
+                number == copy.sent.send().number()
+                        && Arrays.equals(
+                                delivery.message().body(), copy.sent.send().body()),
+                "wrong content",
+                "%s arrived as #%d",
+                copy,
+                number);
+        return copy;
+    }
+}

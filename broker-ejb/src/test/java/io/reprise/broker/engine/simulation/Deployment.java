@@ -1,0 +1,51 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.engine.store.InMemoryVpnStore;
+import io.reprise.broker.engine.vpn.TestSettings;
+import io.reprise.broker.model.vpn.Broker;
+import java.time.Duration;
+
+/** The servers of a run. Nodes are numbered from 0; a single server answers to every number. */
+interface Deployment extends AutoCloseable {
+    enum Fault {
+        /** The node ends without storing anything more, and is started again. */
+        CRASH,
+        /** The node stops cleanly and is started again. In a cluster, that hands its VPN over. */
+        RESTART,
+        /** The VPN is handed over to the node, or its owner stays if that is the node. */
+        HANDOVER,
+        /** The node is fenced while it keeps running. */
+        FREEZE,
+        /** The node loses contact with the other nodes, but not with the database. */
+        CUT
+    }
+
+    /** Returns the broker that the node's clients use. */
+    Broker broker(int node);
+
+    /** Returns the owner's engine, without routing. */
+    Broker owner();
+
+    boolean isOwner(int node);
+
+    InMemoryVpnStore store();
+
+    /** Whether the fault on one node ends the consumers on another, or on the same node. */
+    boolean disrupts(Fault fault, int faultyNode, int consumerNode);
+
+    /** Injects the fault, repairs it, and returns when all nodes serve the VPN again. */
+    void inject(Fault fault, int node);
+
+    /** Waits until the packets that are under way have been received. */
+    default void awaitNetwork() {}
+
+    @Override
+    void close();
+
+    /** Records each delivery at once, so that its count after a crash does not depend on real time. */
+    static TestSettings settings(TestSettings defaults) {
+        return defaults.withMarkAges(Duration.ZERO, Duration.ZERO)
+                .withCacheBytes(500_000)
+                .withReplayLogWait(Duration.ZERO);
+    }
+}

@@ -1,0 +1,17 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.engine.store.DiskBound;
+
+/** Once the broker has been idle for 30 s, its rows hold at most twice the bytes that are still needed, plus a constant. */
+final class DiskUsage implements Invariant {
+    @Override
+    public void checkIdle(World world) {
+        if (world.ledger.restedStep != world.ledger.step()) {
+            return;
+        }
+        DiskBound bytes =
+                DiskBound.of(world.deployment.store(), world.monitor().vpn().settings(), world.ledger.nowMillis());
+        Violation.check(
+                bytes.storedBytes() <= 2 * bytes.neededBytes() + DiskBound.ALLOWANCE_BYTES, "disk bound", "%s", bytes);
+    }
+}

@@ -1,0 +1,124 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.endpoint.AccessType;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.endpoint.RedeliveryOverride;
+import io.reprise.broker.model.endpoint.RedeliveryPolicy;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The settings, messages and consumers of one endpoint, as the steps have made them. */
+final class EndpointLedger {
+    final Ledger ledger;
+    final String name;
+    final Set<TopicFilter> filters;
+
+    /** What the endpoint owes. During a replay, that includes what the broker has not added yet. */
+    final List<Copy> copies = new ArrayList<>();
+
+    /** The copies of a replay that has just failed by itself. They may have been delivered before that. */
+    final List<Copy> withdrawn = new ArrayList<>();
+
+    /** In the order of binding. A closed one may still have deliveries. */
+    final List<Binding> bindings = new ArrayList<>();
+
+    EndpointSettings settings;
+
+    /** Whether a fault or a failed batch may have left doubted messages. */
+    boolean hasDoubts;
+
+    /** Null unless a replay is running. */
+    @Nullable
+    ReplayLedger replay;
+
+    EndpointLedger(Ledger ledger, String name, EndpointSettings settings, List<TopicFilter> filters) {
+        this.ledger = ledger;
+        this.name = name;
+        this.settings = settings;
+        this.filters = new TreeSet<>(filters);
+    }
+
+    EndpointKind kind() {
+        return settings.kind();
+    }
+
+    boolean isExclusive() {
+        return settings.accessType() == AccessType.EXCLUSIVE;
+    }
+
+    boolean isPartitioned() {
+        return settings.partitionCount() > 0;
+    }
+
+    RedeliveryPolicy policy() {
+        return RedeliveryOverride.NONE.over(settings);
+    }
+
+    boolean attracts(Send send) {
+        TopicName topic = TopicName.of(send.topic());
+        return topic.isQueueTopic()
+                ? topic.queueName().equals(name)
+                : filters.stream().anyMatch(filter -> filter.matches(topic));
+    }
+
+    Optional<EndpointLedger> deadMessageQueue() {
+        return settings.deadMsgQueue().flatMap(queue -> ledger.endpoint(queue.text()));
+    }
+
+    /** Whether a message that is moved here must be accepted.  */
+    boolean surelyAccepts(Copy copy) {
+        long usedBytes =
+                Send.totalBytes(Stream.concat(copies.stream(), Stream.of(copy)).map(each -> each.sent.send()));
+        return settings.ingressEnabled() && usedBytes <= settings.maxSpoolBytes();
+    }
+
+    /** Whether the message must leave this endpoint when it is dead-lettered. */
+    boolean canDeadLetter(Copy copy) {
+        return deadMessageQueue().map(queue -> queue.surelyAccepts(copy)).orElse(true);
+    }
+
+    /** Moves a message to the dead message queue, or deletes it if there is none. */
+    void deadLetter(Copy copy) {
+        remove(copy);
+        deadMessageQueue().ifPresent(queue -> queue.copies.add(copy.deadLetteredTo(queue)));
+    }
+
+    /** A replayed copy takes its original with it, so that a cancellation does not restore it. */
+    void remove(Copy copy) {
+        if (replay != null && copy.replayed && copy.present) {
+            replay.setAside.stream()
+                    .filter(original -> original.msgId == copy.msgId)
+                    .toList()
+                    .forEach(this::discard);
+        }
+        discard(copy);
+    }
+
+    void discard(Copy copy) {
+        copy.present = false;
+        copy.holder = null;
+        copies.remove(copy);
+        if (replay != null) {
+            replay.setAside.remove(copy);
+        }
+    }
+
+    List<Binding> activeBindings() {
+        return bindings.stream()
+                .filter(binding -> binding.open && settings.egressEnabled())
+                .limit(isExclusive() ? 1 : Integer.MAX_VALUE)
+                .toList();
+    }
+
+    Stream<Client> clients() {
+        return bindings.stream().flatMap(binding -> binding.clients.stream());
+    }
+}

@@ -1,0 +1,179 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.topic.TopicFilter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** What administrators do with endpoints and their messages. */
+final class EndpointSteps {
+    private static final String PRIORITY = "respectMsgPriorityEnabled";
+
+    private static final List<Function<Dice, Map<String, ?>>> SETTINGS = List.of(
+            dice -> Map.of("maxRedelivery", dice.pick(0, 1, 2, 2, 3)),
+            dice -> Map.of("redeliveryDelayEnabled", dice.percent(80)),
+            dice -> Map.of("maxDeliveredUnackedMsgsPerFlow", dice.pick(1, 2, 4, 6)),
+            dice -> Map.of("prefetch", dice.<Object>pick("none", 1, 3)),
+            dice -> Map.of("respectTtlEnabled", dice.percent(50)),
+            dice -> Map.of("maxTtl", dice.pick(0, 2, 10)),
+            dice -> Map.of("deliveryDelay", dice.pick(0, 0, 1)));
+
+    private EndpointSteps() {}
+
+    /** Each setting is a step of its own, so that the shrinker can remove it. */
+    static List<Step> setUp(Dice dice) {
+        List<Step> steps = new ArrayList<>();
+        for (String name : dice.endpoints()) {
+            Type type = name.equals("c")
+                    ? Type.TOPIC_ENDPOINT
+                    : dice.pick(Type.EXCLUSIVE, Type.EXCLUSIVE, Type.SHARED, Type.PARTITIONED);
+            steps.add(new Create(name, type, dice.pick("t/>", "t/>", "t/0")));
+            if (dice.sometimes("priorities", 70)) {
+                steps.add(new Configure(name, Map.of(PRIORITY, true)));
+            }
+            if (dice.sometimes("small windows", 80)) {
+                steps.add(new Configure(name, Map.of("maxDeliveredUnackedMsgsPerFlow", dice.pick(3, 4))));
+            }
+            SETTINGS.stream()
+                    .filter(setting -> dice.percent(40))
+                    .forEach(setting -> steps.add(new Configure(name, setting.apply(dice))));
+        }
+        if (dice.sometimes("dead message queues", 60)) {
+            steps.add(new Configure(
+                    Ledger.DEAD,
+                    dice.pick(Map.of("maxTtl", 2), Map.of("maxRedelivery", 1), Map.of("maxMsgSpoolUsage", 1))));
+        }
+        return steps;
+    }
+
+    enum Type {
+        EXCLUSIVE,
+        SHARED,
+        PARTITIONED,
+        TOPIC_ENDPOINT
+    }
+
+    record Create(String name, Type type, String filter) implements Step {
+        @Override
+        public void apply(World world) {
+            Map<String, ?> attributes = switch (type) {
+                case EXCLUSIVE, TOPIC_ENDPOINT -> Map.of();
+                case SHARED -> Map.of("accessType", "non-exclusive");
+                case PARTITIONED -> Map.of("accessType", "non-exclusive", "partitionCount", 2);
+            };
+            EndpointKind kind = type == Type.TOPIC_ENDPOINT ? EndpointKind.TOPIC_ENDPOINT : EndpointKind.QUEUE;
+            world.createEndpoint(kind, name, attributes, List.of(TopicFilter.of(filter)));
+        }
+    }
+
+    record Configure(String name, Map<String, ?> change) implements Step {
+        static Configure draw(Dice dice) {
+            return new Configure(
+                    dice.anyEndpoint(),
+                    SETTINGS.get(dice.below(SETTINGS.size())).apply(dice));
+        }
+
+        /** Pauses or resumes an endpoint's consumers, or the dead letters that go to a queue. */
+        static Configure drawSwitch(Dice dice) {
+            return dice.percent(50)
+                    ? new Configure(dice.endpoint(), Map.of("egressEnabled", dice.percent(60)))
+                    : new Configure(dice.deadMessageQueue(), Map.of("ingressEnabled", dice.percent(50)));
+        }
+
+        @Override
+        public void apply(World world) {
+            world.ledger.endpoint(name).ifPresent(endpoint -> {
+                endpoint.settings = endpoint.settings.with(change);
+                world.administration().changeEndpoint(endpoint.kind(), name, endpoint.settings, -1);
+            });
+        }
+    }
+
+    record ToggleSubscription(String name, String filter) implements Step {
+        static ToggleSubscription draw(Dice dice) {
+            return new ToggleSubscription(dice.endpoint(), dice.pick("t/0", "t/1", "t/>"));
+        }
+
+        @Override
+        public void apply(World world) {
+            TopicFilter topics = TopicFilter.of(filter);
+            world.ledger
+                    .endpoint(name)
+                    .filter(endpoint -> endpoint.kind() == EndpointKind.QUEUE)
+                    .ifPresent(queue -> {
+                        if (queue.filters.remove(topics)) {
+                            world.administration().removeSubscription(queue.kind(), name, topics);
+                        } else {
+                            queue.filters.add(topics);
+                            world.administration().addSubscription(queue.kind(), name, topics);
+                        }
+                    });
+        }
+    }
+
+    /** Deletes or dead-letters the selected messages that no consumer has. */
+    record MessageAction(String name, Selection selection, boolean deadLetter) implements Step {
+        static MessageAction draw(Dice dice) {
+            return new MessageAction(dice.anyEndpoint(), dice.pick(Selection.values()), dice.percent(70));
+        }
+
+        @Override
+        public void apply(World world) {
+            // A replay that holds messages back would add more of them during the action.
+            world.ledger
+                    .endpoint(name)
+                    .filter(endpoint -> endpoint.replay == null || !endpoint.replay.holdsBack)
+                    .filter(endpoint -> !deadLetter
+                            || endpoint.deadMessageQueue()
+                                    .filter(EndpointSteps::takesAll)
+                                    .isPresent())
+                    .ifPresent(endpoint -> act(world.administration().messages(endpoint.kind(), name), endpoint));
+        }
+
+        private void act(EndpointMessages messages, EndpointLedger endpoint) {
+            List<Copy> free = endpoint.copies.stream()
+                    .filter(copy -> !copy.isTaken() && selection.selects(copy))
+                    .toList();
+            long done = deadLetter ? messages.deadLetter(selection.text) : messages.delete(selection.text);
+            Violation.check(done == free.size(), "message action", "affected %d messages instead of %s", done, free);
+            free.forEach(deadLetter ? endpoint::deadLetter : endpoint::remove);
+        }
+    }
+
+    private static boolean takesAll(EndpointLedger queue) {
+        return queue.settings.ingressEnabled() && queue.settings.maxSpoolBytes() > 100_000_000;
+    }
+
+    /** Returns one dead message to the endpoint that it came from. */
+    record Retry(String name, int index) implements Step {
+        static Retry draw(Dice dice) {
+            return new Retry(dice.deadMessageQueue(), dice.below(10));
+        }
+
+        @Override
+        public void apply(World world) {
+            EndpointLedger queue = world.ledger.endpoint(name).orElseThrow();
+            List<Copy> free =
+                    queue.copies.stream().filter(copy -> !copy.isTaken()).toList();
+            if (free.isEmpty()) {
+                return;
+            }
+            Copy copy = free.get(index % free.size());
+            EndpointLedger origin = world.ledger
+                    .endpoint(copy.origins.get(copy.origins.size() - 1))
+                    .orElseThrow();
+            try {
+                world.administration().messages(queue.kind(), name).retryOne(copy.msgId);
+            } catch (BrokerException e) {
+                Violation.check(!origin.surelyAccepts(copy), "retry", "%s: %s", copy, e.getMessage());
+                return;
+            }
+            queue.remove(copy);
+            origin.copies.add(copy.retriedTo(origin));
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.delivery.Delivery;
+
+/** An exclusive endpoint serves one flow at a time, and a flow with one session gets the messages in order. */
+final class ExclusiveOrder implements Invariant {
+    @Override
+    public void checkDelivery(World world, Client client, Copy copy, Delivery delivery) {
+        if (!copy.endpoint.isExclusive()) {
+            return;
+        }
+        for (Copy other : copy.endpoint.copies) {
+            Violation.check(
+                    (other.voided && other.holder == null)
+                            || other.runningWith().allMatch(session -> session.binding == client.binding),
+                    "standby started early",
+                    "%s got %s while the previous consumer has %s",
+                    client,
+                    copy,
+                    other);
+            Violation.check(
+                    client.binding.sessionsOpened > 1 || !client.binding.selects(other) || !mustPrecede(other, copy),
+                    "exclusive order",
+                    "%s got %s before %s",
+                    client,
+                    copy,
+                    other);
+        }
+    }
+
+    /** A message of higher priority must come first only if it was there before this step. */
+    static boolean mustPrecede(Copy first, Copy second) {
+        if (!first.isAvailable()) {
+            return false;
+        }
+        return first.priority == second.priority
+                ? Copy.POSITION.compare(first, second) < 0 && first.msgId != 0
+                : first.priority > second.priority
+                        && first.sinceStep < first.endpoint.ledger.step()
+                        && !first.awaitsReplay();
+    }
+}

@@ -1,0 +1,60 @@
+package io.reprise.broker.engine.simulation;
+
+import java.util.List;
+import java.util.Map;
+
+/** Ends every trace: lifts all obstacles and consumes everything, so that a message that is stuck for good is noticed. */
+final class FinalDrain implements Step {
+    private static final int MAX_ROUNDS = 300;
+    private static final Map<String, ?> OPEN =
+            Map.of("egressEnabled", true, "ingressEnabled", true, "maxDeliveredUnackedMsgsPerFlow", 1_000);
+
+    private long startMillis;
+
+    @Override
+    public void apply(World world) {
+        startMillis = world.ledger.nowMillis();
+        world.clients.values().forEach(Client::revokeCredit);
+        world.awaitEngine();
+        List.copyOf(world.clients.values()).forEach(client -> ConsumerSteps.close(world, client));
+        List.copyOf(world.branches.keySet()).forEach(branch -> new SendSteps.Decide(branch, 0, true).apply(world));
+    }
+
+    /** Does the next round, and returns false once everything is consumed. */
+    boolean advance(World world) {
+        world.ledger.beginStep();
+        List<EndpointLedger> owing = world.ledger.endpoints().stream()
+                .filter(endpoint -> !endpoint.copies.isEmpty() || endpoint.replay != null)
+                .toList();
+        Violation.check(
+                world.ledger.nowMillis() - startMillis < MAX_ROUNDS * 1_000L,
+                "stuck at the end",
+                "%s",
+                owing.stream()
+                        .map(endpoint -> endpoint.name + " owes " + endpoint.copies)
+                        .toList());
+        if (world.clients.isEmpty()) {
+            bindAll(world);
+        } else if (world.clients.values().stream().allMatch(client -> client.held.isEmpty())) {
+            new TimeSteps.Advance(owing.stream().anyMatch(endpoint -> endpoint.replay != null) ? 1_000 : 5_000, true)
+                    .apply(world);
+        } else {
+            world.clients.keySet().forEach(slot -> new SendSteps.Commit(slot, 1_000, List.of()).apply(world));
+        }
+        return !owing.isEmpty();
+    }
+
+    private static void bindAll(World world) {
+        for (EndpointLedger endpoint : world.ledger.endpoints()) {
+            new EndpointSteps.Configure(endpoint.name, OPEN).apply(world);
+            new ConsumerSteps.Bind(
+                            world.clients.size(), endpoint.name, Client.Kind.PUSHED, Selection.ALL, 10_000, 0, false)
+                    .apply(world);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "FinalDrain";
+    }
+}

@@ -1,0 +1,137 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.endpoint.RedeliveryPolicy;
+
+/** A delivery that a client has not settled. Its methods record in the ledger what each ending means for the message. */
+final class Held {
+    /** See {@link RemoteReceiver}. */
+    private static final long RELEASE_DELAY_MILLIS = 1_000;
+
+    final Client client;
+    final Copy copy;
+    final Delivery delivery;
+
+    /** Whether it is in a batch of two or more, whose failure does not count. */
+    boolean batched;
+
+    /** Whether it was doubted and sent alone. */
+    boolean probe;
+
+    Held(Client client, Copy copy, Delivery delivery) {
+        this.client = client;
+        this.copy = copy;
+        this.delivery = delivery;
+    }
+
+    /** Whether a replay or another acknowledgement has taken its message away. */
+    boolean isVoid() {
+        return copy.holder != this;
+    }
+
+    void acknowledged() {
+        end();
+        copy.endpoint.remove(copy);
+    }
+
+    void prepared() {
+        end();
+        copy.preparedBy.add(client);
+    }
+
+    /** The prepared acknowledgement was rolled back. */
+    void rolledBack() {
+        copy.preparedBy.remove(client);
+        copy.sinceStep = copy.endpoint.ledger.step();
+        if (copy.voided) {
+            copy.maxAttempts++;
+            mayCount();
+        } else if (batched) {
+            copy.endpoint.hasDoubts = true;
+        } else {
+            count();
+            mayCount();
+        }
+    }
+
+    void released() {
+        end();
+        if (client.isRemote()) {
+            copy.dueMillis = Math.max(copy.dueMillis, nowMillis() + RELEASE_DELAY_MILLIS);
+        }
+    }
+
+    /** It returns unchanged and at once. */
+    void returned() {
+        end();
+    }
+
+    void failed() {
+        if (isVoid()) {
+            end();
+            mayCount();
+        } else if (batched) {
+            end();
+            copy.endpoint.hasDoubts = true;
+        } else {
+            end();
+            count();
+            copy.waitUntil(nowMillis() + backOffMillis());
+            condemnIf(copy.endpoint.policy().isExhausted(copy.minAttempts));
+        }
+    }
+
+    void rejected() {
+        copy.rejectedStep = copy.endpoint.ledger.step();
+        condemnIf(!isVoid());
+        batched = false;
+        failed();
+    }
+
+    /** The consumer was lost, and the attempt may or may not count. */
+    void perhapsFailed() {
+        end();
+        mayCount();
+    }
+
+    /** The server stopped. The attempt counts, but no back-off is promised. */
+    void interrupted() {
+        if (!isVoid()) {
+            count();
+        }
+        perhapsFailed();
+    }
+
+    private void end() {
+        client.held.remove(this);
+        if (!isVoid()) {
+            copy.holder = null;
+            copy.sinceStep = copy.endpoint.ledger.step();
+        }
+    }
+
+    private void count() {
+        copy.minAttempts = delivery.deliveryCount();
+        copy.maxAttempts = delivery.deliveryCount();
+    }
+
+    private void mayCount() {
+        copy.maxAttempts = Math.max(copy.maxAttempts, delivery.deliveryCount());
+        copy.dueMillis = Math.max(copy.dueMillis, nowMillis() + backOffMillis());
+    }
+
+    private void condemnIf(boolean last) {
+        if (last) {
+            copy.condemnedStep = copy.endpoint.ledger.step();
+        }
+    }
+
+    private long backOffMillis() {
+        RedeliveryPolicy policy = copy.endpoint.policy();
+        return policy.isExhausted(delivery.deliveryCount()) ? 0 : policy.delayMillis(delivery.deliveryCount());
+    }
+
+    private long nowMillis() {
+        return copy.endpoint.ledger.nowMillis();
+    }
+}

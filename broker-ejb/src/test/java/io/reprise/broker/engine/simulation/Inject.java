@@ -1,0 +1,65 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.engine.vpn.InMemoryCluster;
+import io.reprise.broker.model.consumer.Outcome;
+import java.util.List;
+
+/** Injects a fault. The consumers and subscribers that it ends start again afterwards. */
+record Inject(Deployment.Fault fault, int node) implements Step {
+    static Inject draw(Dice dice) {
+        return new Inject(dice.pick(Deployment.Fault.values()), dice.node());
+    }
+
+    @Override
+    public void apply(World world) {
+        List<Client> ended = world.clients.values().stream()
+                .filter(client -> world.deployment.disrupts(fault, node, client.binding.request.node()))
+                .toList();
+        List<LiveSteps.Recover> recoveries = world.subscribers.values().stream()
+                .filter(subscriber -> world.deployment.disrupts(fault, node, subscriber.request.node()))
+                .map(subscriber -> new LiveSteps.Recover(subscriber.request.slot()))
+                .toList();
+        if (fault == Deployment.Fault.HANDOVER) {
+            finishDeliveries(world, ended);
+        }
+        List<Held> lost = ended.stream().flatMap(client -> client.held.stream()).toList();
+        List<Held> running = lost.stream()
+                .filter(held -> !held.isVoid() && !held.client.isRemote())
+                .toList();
+        lost.forEach(held -> recordLoss(world, held));
+        world.ledger.endpoints().forEach(endpoint -> endpoint.hasDoubts = true);
+
+        world.deployment.inject(fault, node);
+        InMemoryCluster.soon()
+                .pollInSameThread()
+                .until(() -> ended.stream()
+                        .allMatch(client -> !client.binding.open
+                                || client.binding.flow.end().isPresent()));
+        world.awaitEngine();
+
+        running.forEach(held -> SendSteps.commitInVain(world, held.client, List.of(held), "lost delivery committed"));
+        ended.forEach(client -> ConsumerSteps.close(world, client));
+        world.awaitEngine();
+        ended.forEach(client -> client.binding.request.apply(world));
+        recoveries.forEach(recovery -> recovery.apply(world));
+    }
+
+    /** A handover would wait for them. */
+    private static void finishDeliveries(World world, List<Client> clients) {
+        clients.forEach(Client::revokeCredit);
+        world.awaitEngine();
+        clients.forEach(client -> ConsumerSteps.settle(client, List.copyOf(client.held), Outcome.RELEASE));
+    }
+
+    /** Over a link, and in a batch, an attempt may be missed. */
+    private static void recordLoss(World world, Held held) {
+        Client client = held.client;
+        if (client.isRemote()) {
+            held.returned();
+        } else if (world.deployment.isOwner(client.binding.request.node()) && !(client instanceof BatchingClient)) {
+            held.interrupted();
+        } else {
+            held.perhapsFailed();
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.reprise.broker.engine.simulation;
+
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** What the broker has promised so far: the messages that each endpoint owes, and the content of the replay log. */
+final class Ledger {
+    static final String DEAD = "dead";
+    static final String PARK = "park";
+
+    /** Every confirmed message, in the VPN's order. */
+    final List<Sent> confirmed = new ArrayList<>();
+
+    /** The last step that left the broker idle for long enough to reclaim space. */
+    int restedStep = -1;
+
+    boolean logging = true;
+    boolean mayPublish = true;
+    boolean maySubscribe = true;
+
+    /** By name, so that an endpoint precedes its dead message queue. */
+    private final Map<String, EndpointLedger> endpoints = new TreeMap<>();
+
+    private final InstantSource clock;
+    private long trimmedThroughMsgId;
+    private int step;
+
+    Ledger(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    long nowMillis() {
+        return clock.millis();
+    }
+
+    void beginStep() {
+        step++;
+    }
+
+    int step() {
+        return step;
+    }
+
+    void add(EndpointLedger endpoint) {
+        endpoints.put(endpoint.name, endpoint);
+    }
+
+    Optional<EndpointLedger> endpoint(String name) {
+        return Optional.ofNullable(endpoints.get(name));
+    }
+
+    Collection<EndpointLedger> endpoints() {
+        return endpoints.values();
+    }
+
+    List<Sent> logged() {
+        return confirmed.stream()
+                .filter(sent -> sent.msgId() > trimmedThroughMsgId && sent.logged())
+                .toList();
+    }
+
+    void trimThrough(Sent last) {
+        trimmedThroughMsgId = last.msgId();
+        endpoints().stream()
+                .filter(endpoint -> endpoint.replay != null)
+                .forEach(endpoint -> endpoint.replay.trimmed = true);
+    }
+}

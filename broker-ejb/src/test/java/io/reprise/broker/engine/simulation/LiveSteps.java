@@ -1,0 +1,86 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.live.LiveStart;
+import io.reprise.broker.model.management.VpnSettings;
+import java.util.Map;
+import java.util.Optional;
+
+/** What live subscribers do. */
+final class LiveSteps {
+    private static final int SLOTS = 2;
+
+    private LiveSteps() {}
+
+    /** Subscribes, in place of the slot's previous subscriber. */
+    record Subscribe(int slot, String filter, LiveStart start, int node, boolean restricted) implements Step {
+        static Subscribe draw(Dice dice) {
+            return new Subscribe(
+                    dice.below(SLOTS),
+                    dice.pick("t/0", "t/>"),
+                    dice.pick(new LiveStart.Snapshot(), new LiveStart.Nothing(), new LiveStart.History(2)),
+                    dice.node(),
+                    dice.restricted());
+        }
+
+        @Override
+        public void apply(World world) {
+            Optional.ofNullable(world.subscribers.remove(slot)).ifPresent(old -> old.subscription.close());
+            boolean allowed = !restricted || world.ledger.maySubscribe;
+            try {
+                world.subscribers.put(slot, new Subscriber(world, this));
+            } catch (BrokerException e) {
+                Violation.check(!allowed, "refused subscription", "%s", e.getMessage());
+                return;
+            }
+            Violation.check(allowed, "forbidden subscription", "%s was accepted", this);
+        }
+    }
+
+    record PauseReading(int slot, boolean paused) implements Step {
+        static PauseReading draw(Dice dice) {
+            return new PauseReading(dice.below(SLOTS), dice.percent(50));
+        }
+
+        @Override
+        public void apply(World world) {
+            Optional.ofNullable(world.subscribers.get(slot)).ifPresent(subscriber -> {
+                subscriber.paused = paused;
+                subscriber.lagged |= paused;
+            });
+        }
+    }
+
+    /** Subscribes again from the last position. */
+    record Recover(int slot) implements Step {
+        static Recover draw(Dice dice) {
+            return new Recover(dice.below(SLOTS));
+        }
+
+        @Override
+        public void apply(World world) {
+            Subscriber subscriber = world.subscribers.get(slot);
+            if (subscriber == null) {
+                return;
+            }
+            subscriber.subscription.close();
+            if (subscriber.covers < 0 || (subscriber.request.restricted() && !world.ledger.maySubscribe)) {
+                world.subscribers.remove(slot);
+            } else {
+                subscriber.subscribe(world, new LiveStart.AfterMessage(subscriber.covers));
+            }
+        }
+    }
+
+    record LimitHistory(int maxCacheBytes, int cacheExpireTime) implements Step {
+        static LimitHistory draw(Dice dice) {
+            return new LimitHistory(dice.pick(1_000, 300_000, 64_000_000), dice.pick(0, 5, 180));
+        }
+
+        @Override
+        public void apply(World world) {
+            Map<String, ?> limits = Map.of("maxCacheBytes", maxCacheBytes, "cacheExpireTime", cacheExpireTime);
+            world.administration().changeVpn(VpnSettings.DEFAULTS.with(limits), -1);
+        }
+    }
+}

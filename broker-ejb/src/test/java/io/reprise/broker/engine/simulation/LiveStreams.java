@@ -1,0 +1,171 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.live.LiveEvent;
+import io.reprise.broker.model.live.LiveMessageType;
+import io.reprise.broker.model.live.LiveStart;
+import io.reprise.broker.model.live.SubjectPosition;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A live subscriber gets its snapshots or missed messages, and then every later message once and in order, unless the broker reports that
+ * it cannot recover. It gets nothing before its delivery time or after its expiry.
+ */
+final class LiveStreams implements Invariant {
+    @Override
+    public void observe(World world) {
+        for (Subscriber subscriber : List.copyOf(world.subscribers.values())) {
+            boolean more = !subscriber.paused;
+            while (more) {
+                more = read(world, subscriber);
+                world.awaitEngine();
+            }
+        }
+    }
+
+    /** Returns whether more may follow once the engine is idle. */
+    private static boolean read(World world, Subscriber subscriber) {
+        boolean any = false;
+        for (LiveEvent event = subscriber.subscription.poll(); event != null; event = subscriber.subscription.poll()) {
+            check(world.ledger, subscriber, event);
+            any = true;
+        }
+        if (!subscriber.subscription.isEnded()) {
+            return any;
+        }
+        Violation.check(
+                subscriber.lagged || isRevoked(world, subscriber),
+                "subscription ended",
+                "%s: %s",
+                subscriber,
+                subscriber.subscription.endReason());
+        new LiveSteps.Recover(subscriber.request.slot()).apply(world);
+        return world.subscribers.containsValue(subscriber);
+    }
+
+    private static boolean isRevoked(World world, Subscriber subscriber) {
+        return subscriber.request.restricted() && !world.ledger.maySubscribe;
+    }
+
+    private static void check(Ledger ledger, Subscriber subscriber, LiveEvent event) {
+        if (event instanceof LiveEvent.Received received) {
+            int number = Send.numberOf(received.message().message());
+            Sent sent = ledger.confirmed.stream()
+                    .filter(each -> each.send().number() == number)
+                    .findFirst()
+                    .orElse(null);
+            Violation.check(
+                    sent != null && subscriber.wants(sent),
+                    "unexpected live message",
+                    "%s got #%d",
+                    subscriber,
+                    number);
+            if (!isResent(received, sent)) {
+                checkMessage(ledger, subscriber, sent, received.type());
+            }
+            received.covers().ifPresent(covers -> subscriber.covers = covers);
+        } else if (event instanceof LiveEvent.Recovered recovered && !recovered.complete()) {
+            subscriber.skipToSubscription();
+        } else if (event instanceof LiveEvent.Begun begun) {
+            if (subscriber.covers < 0
+                    && subscriber.request.start() instanceof LiveStart.Snapshot
+                    && !subscriber.lagged) {
+                checkSnapshotsArrived(ledger, subscriber);
+            }
+            subscriber.covers = begun.covers();
+        }
+    }
+
+    /** A resent duplicate reaches live subscribers again, without a position. */
+    private static boolean isResent(LiveEvent.Received received, Sent sent) {
+        return sent.send().number() >= SendSteps.Resend.FIRST_NUMBER
+                && received.message().position().equals(SubjectPosition.NONE);
+    }
+
+    private static void checkMessage(Ledger ledger, Subscriber subscriber, Sent sent, LiveMessageType type) {
+        long nowMillis = ledger.nowMillis();
+        Violation.check(nowMillis >= sent.deliveryTimeMillis(), "live message early", "%s got %s", subscriber, sent);
+        Violation.check(!sent.isExpired(nowMillis), "live message expired", "%s got %s", subscriber, sent);
+        switch (type) {
+            case SNAPSHOT -> checkSnapshot(ledger, subscriber, sent);
+            case HISTORICAL -> {}
+            case UPDATE, RECOVERED -> checkOrder(ledger, subscriber, sent);
+        }
+    }
+
+    private static void checkSnapshot(Ledger ledger, Subscriber subscriber, Sent sent) {
+        boolean replaced = retained(ledger, subscriber)
+                .anyMatch(later -> later.send().topic().equals(sent.send().topic())
+                        && later.msgId() > sent.msgId()
+                        && !later.isDelayed());
+        Violation.check(
+                sent.send().retained() && (sent.isDelayed() || !replaced),
+                "wrong snapshot",
+                "%s got %s",
+                subscriber,
+                sent);
+        subscriber.snapshotSubjects.add(sent.send().topic());
+    }
+
+    /** A delayed message replaces the snapshot at some time after it is due, so only subjects without one are checked. */
+    private static void checkSnapshotsArrived(Ledger ledger, Subscriber subscriber) {
+        retained(ledger, subscriber)
+                .collect(Collectors.groupingBy(sent -> sent.send().topic()))
+                .forEach((subject, all) -> {
+                    Sent last = all.get(all.size() - 1);
+                    Violation.check(
+                            subscriber.snapshotSubjects.contains(subject)
+                                    || last.mayBeExpired(ledger.nowMillis())
+                                    || all.stream().anyMatch(Sent::isDelayed),
+                            "missing snapshot",
+                            "%s did not get %s",
+                            subscriber,
+                            last);
+                });
+    }
+
+    private static Stream<Sent> retained(Ledger ledger, Subscriber subscriber) {
+        return ledger.confirmed.stream()
+                .filter(sent -> sent.send().retained()
+                        && subscriber.wants(sent)
+                        && sent.msgId() <= subscriber.subscribedAfterMsgId);
+    }
+
+    private static void checkOrder(Ledger ledger, Subscriber subscriber, Sent sent) {
+        Violation.check(
+                subscriber.received.add(sent.send().number())
+                        && (sent.isDelayed() || sent.msgId() > subscriber.afterMsgId),
+                "live message repeated",
+                "%s got %s",
+                subscriber,
+                sent);
+        for (Sent earlier : ledger.confirmed) {
+            Violation.check(
+                    earlier.msgId() >= sent.msgId()
+                            || earlier.isDelayed()
+                            || !subscriber.isOwed(earlier, ledger.nowMillis()),
+                    "live order",
+                    "%s got %s before %s",
+                    subscriber,
+                    sent,
+                    earlier);
+        }
+    }
+
+    @Override
+    public void checkIdle(World world) {
+        for (Subscriber subscriber : world.subscribers.values()) {
+            if (!subscriber.paused) {
+                Violation.check(
+                        !isRevoked(world, subscriber), "revoked subscriber", "%s is still subscribed", subscriber);
+                world.ledger.confirmed.forEach(sent -> Violation.check(
+                        !subscriber.isOwed(sent, world.ledger.nowMillis()),
+                        "live message missing",
+                        "%s waits for %s",
+                        subscriber,
+                        sent));
+            }
+        }
+    }
+}

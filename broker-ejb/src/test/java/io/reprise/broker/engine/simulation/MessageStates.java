@@ -1,0 +1,44 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.management.MessageState;
+import io.reprise.broker.model.vpn.Broker;
+
+/** The broker lists each message in the state that the steps have left it in, and knows exactly the prepared branches. */
+final class MessageStates implements Invariant {
+    @Override
+    public void checkIdle(World world) {
+        world.ledger.endpoints().stream()
+                .flatMap(endpoint -> endpoint.copies.stream())
+                .filter(copy -> copy.view != null && !copy.awaitsReplay())
+                .forEach(MessageStates::check);
+        int inDoubt = world.deployment
+                .owner()
+                .vpn(Broker.DEFAULT_VPN)
+                .preparedBranches()
+                .size();
+        Violation.check(
+                inDoubt == world.branches.size(),
+                "prepared branches",
+                "%d are in doubt instead of %d",
+                inDoubt,
+                world.branches.size());
+    }
+
+    private static void check(Copy copy) {
+        Violation.check(
+                copy.isListedAs(MessageState.IN_DOUBT) != copy.preparedBy.isEmpty(),
+                "in doubt",
+                "%s is prepared by %s",
+                copy,
+                copy.preparedBy);
+        Violation.check(
+                !copy.preparedBy.isEmpty() || copy.isListedAs(MessageState.IN_FLIGHT) == (copy.holder != null),
+                "in flight",
+                "%s is with %s",
+                copy,
+                copy.holder == null ? "no consumer" : copy.holder.client);
+        boolean dead = copy.isListedAs(MessageState.HELD) || copy.condemnedStep == copy.endpoint.ledger.step();
+        Violation.check(
+                !dead || !copy.endpoint.canDeadLetter(copy), "not dead-lettered", "%s, although there is room", copy);
+    }
+}

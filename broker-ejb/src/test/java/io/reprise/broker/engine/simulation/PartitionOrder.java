@@ -1,0 +1,44 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.delivery.Delivery;
+
+/** A partitioned queue gives the messages of a key to one session at a time, in order. A key waits for its failed message. */
+final class PartitionOrder implements Invariant {
+    @Override
+    public void checkDelivery(World world, Client client, Copy copy, Delivery delivery) {
+        if (!copy.endpoint.isPartitioned()) {
+            return;
+        }
+        for (Copy other : copy.endpoint.copies) {
+            if (other != copy && other.sent.send().key() == copy.sent.send().key()) {
+                check(client, copy, other);
+            }
+        }
+    }
+
+    private static void check(Client client, Copy copy, Copy other) {
+        Violation.check(
+                other.runningWith().allMatch(session -> session == client),
+                "key with two sessions",
+                "%s got %s while another has %s",
+                client,
+                copy,
+                other);
+        Violation.check(
+                !ExclusiveOrder.mustPrecede(other, copy),
+                "partition order",
+                "%s got %s before %s",
+                client,
+                copy,
+                other);
+        boolean backsOff = other.minAttempts > 0 && other.notBeforeMillis > copy.endpoint.ledger.nowMillis();
+        boolean waits = (backsOff && !other.mayDie()) || !other.preparedBy.isEmpty();
+        Violation.check(
+                !waits || other.priority != copy.priority || other.msgId > copy.msgId,
+                "key did not wait",
+                "%s got %s while %s may return",
+                client,
+                copy,
+                other);
+    }
+}

@@ -1,0 +1,89 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.engine.commit.PartitionKey;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.topic.TopicName;
+
+/** A message that a waiting consumer may receive does arrive. */
+final class Progress implements Invariant {
+    @Override
+    public void checkIdle(World world) {
+        for (Client client : world.clients.values()) {
+            if (isServed(client)) {
+                client.binding.endpoint.copies.stream()
+                        .filter(copy -> copy.isAvailable() && client.binding.selects(copy))
+                        .forEach(copy -> check(client, copy));
+            }
+        }
+    }
+
+    private static void check(Client client, Copy copy) {
+        if (copy.awaitsReplay()) {
+            Violation.check(copy.endpoint.replay.ratePerSecond > 0, stall(client), "%s waits for %s", client, copy);
+        } else {
+            Violation.check(
+                    copy.endpoint.isPartitioned() && partitionMayWait(copy),
+                    "no progress",
+                    "%s waits for %s",
+                    client,
+                    copy);
+        }
+    }
+
+    /** Whether the client waits, and nothing about it or the other consumers allows the broker to let it wait. */
+    private static boolean isServed(Client client) {
+        Binding binding = client.binding;
+        EndpointLedger endpoint = binding.endpoint;
+        boolean predecessorIsBusy = endpoint.isExclusive()
+                && endpoint.copies.stream().flatMap(Copy::runningWith).anyMatch(other -> other.binding != binding);
+        return client.isWaiting()
+                && endpoint.activeBindings().contains(binding)
+                && binding.room() > 0
+                && !predecessorIsBusy
+                && !lastAttemptMayRunAlone(client);
+    }
+
+    private static boolean lastAttemptMayRunAlone(Client client) {
+        EndpointLedger endpoint = client.binding.endpoint;
+        return endpoint.hasDoubts
+                && endpoint.clients().anyMatch(other -> other != client && !other.held.isEmpty())
+                && endpoint.copies.stream().anyMatch(copy -> endpoint.policy().isExhausted(copy.maxAttempts + 1));
+    }
+
+    /** Names the cause, so that the search reports each. */
+    private static String stall(Client client) {
+        if (client.binding.endpoint.copies.stream().allMatch(copy -> copy.awaitsReplay() || copy.holder != null)) {
+            return "replay stalled within the window";
+        }
+        return client.binding.request.selection() == Selection.ALL ? "replay stalled" : "replay stalled by a selector";
+    }
+
+    /** The broker chooses which flow has a partition, so it owes a message only if every flow is waiting. */
+    private static boolean partitionMayWait(Copy copy) {
+        EndpointLedger queue = copy.endpoint;
+        return queue.activeBindings().stream()
+                        .anyMatch(flow -> flow.clients.stream().noneMatch(Progress::isServed))
+                || queue.copies.stream()
+                        .filter(other -> partition(other) == partition(copy))
+                        .anyMatch(other ->
+                                holdsUpKey(other, copy) || !other.runningWith().allMatch(Progress::keepsPartition));
+    }
+
+    private static boolean holdsUpKey(Copy other, Copy copy) {
+        return other.sent.send().key() == copy.sent.send().key()
+                && (other.isBackingOff() || !other.preparedBy.isEmpty());
+    }
+
+    /** Another session gets the partition only after this one has settled its messages. */
+    private static boolean keepsPartition(Client client) {
+        return isServed(client) && client.binding.endpoint.activeBindings().size() == 1;
+    }
+
+    private static int partition(Copy copy) {
+        return PartitionKey.partition(
+                PartitionKey.hash(Message.to(TopicName.of("t"))
+                        .property("JMSXGroupID", "k" + copy.sent.send().key())
+                        .build()),
+                copy.endpoint.settings.partitionCount());
+    }
+}

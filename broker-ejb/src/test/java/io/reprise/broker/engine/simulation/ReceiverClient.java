@@ -1,0 +1,61 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.consumer.DeliveryHandler;
+import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.consumer.Receiver;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.FlowEnd;
+import io.reprise.broker.model.publish.PendingOutcome;
+
+/** A client to which a {@link Receiver} pushes messages. */
+abstract class ReceiverClient extends Client implements DeliveryHandler {
+    ReceiverClient(int slot, Binding binding) {
+        super(slot, binding);
+    }
+
+    abstract Receiver receiver();
+
+    @Override
+    void addCredit(int messages) {
+        super.addCredit(messages);
+        receiver().addCredit(messages);
+    }
+
+    @Override
+    void revokeCredit() {
+        super.revokeCredit();
+        receiver().revokeCredit();
+    }
+
+    final void received(Delivery delivery) {
+        Violation.check(credit > 0, "delivery without credit", "%s", this);
+        credit--;
+        arrived(delivery);
+    }
+
+    /** Releases a delivery that must not be presented, and asks for another. */
+    final void giveBack(Delivery delivery) {
+        receiver().settle(delivery.token(), Outcome.RELEASE);
+        receiver().addCredit(1);
+    }
+
+    @Override
+    public void onEnd(FlowEnd end) {
+        // Conservation reads the reason from the flow.
+    }
+
+    @Override
+    public void onError(RuntimeException cause) {
+        throw cause;
+    }
+
+    @Override
+    PendingOutcome settle(Delivery delivery, Outcome outcome) {
+        return receiver().settle(delivery.token(), outcome);
+    }
+
+    @Override
+    void close() {
+        receiver().close();
+    }
+}

@@ -1,0 +1,81 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.consumer.Receiver;
+import io.reprise.broker.model.consumer.RemoteConnection;
+import io.reprise.broker.model.consumer.RemoteReceiver;
+import io.reprise.broker.model.delivery.Delivery;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The only link of a {@link RemoteConnection}. */
+final class RemoteClient extends ReceiverClient {
+    private final RemoteConnection connection;
+    private final RemoteReceiver receiver;
+
+    RemoteClient(int slot, Binding binding) {
+        super(slot, binding);
+        connection = binding.vpn.openRemoteConnection(executor());
+        receiver = connection.attach(binding.flow, this);
+    }
+
+    @Override
+    Receiver receiver() {
+        return receiver;
+    }
+
+    @Override
+    boolean isRemote() {
+        return true;
+    }
+
+    /** A probe, or a message that waits to become one, pauses the connection while anything is open. */
+    @Override
+    boolean isWaiting() {
+        return credit > 0 && (held.isEmpty() || !binding.endpoint.hasDoubts);
+    }
+
+    @Override
+    public void onDelivery(Delivery delivery) {
+        received(delivery);
+    }
+
+    @Override
+    Held hold(Copy copy, Delivery delivery) {
+        Held taken = super.hold(copy, delivery);
+        taken.probe = held.size() == 1 && RemoteProbes.needsProbe(copy, delivery);
+        return taken;
+    }
+
+    @Override
+    @Nullable
+    Delivery enlist(Delivery delivery) {
+        return receiver.enlist(delivery.token());
+    }
+
+    /** Loses the connection. Only an open probe that already had a strike counts. */
+    void lose() {
+        connection.lost();
+        binding.endpoint.hasDoubts = true;
+        boolean oldest = true;
+        for (Held open : List.copyOf(held)) {
+            boolean counts = open.probe && open.copy.strikes > 0;
+            open.copy.strikes += oldest ? 1 : 0;
+            oldest &= open.isVoid();
+            if (counts) {
+                open.perhapsFailed();
+            } else {
+                open.returned();
+            }
+        }
+    }
+
+    @Override
+    void close() {
+        connection.close();
+    }
+
+    @Override
+    void closedWith(Held unsettled) {
+        unsettled.returned();
+    }
+}

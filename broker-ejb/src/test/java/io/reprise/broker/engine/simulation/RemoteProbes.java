@@ -1,0 +1,28 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.delivery.Delivery;
+
+/** A doubted message is sent to a remote consumer alone, unless the connection's pause has timed out. */
+final class RemoteProbes implements Invariant {
+    private static final long SHORTEST_PAUSE_MILLIS = 1_000;
+
+    static boolean needsProbe(Copy copy, Delivery delivery) {
+        return delivery.doubted() && copy.endpoint.policy().maxDeliveries() > 0;
+    }
+
+    @Override
+    public void checkDelivery(World world, Client client, Copy copy, Delivery delivery) {
+        if (!client.isRemote() || world.ledger.nowMillis() - client.binding.boundMillis >= SHORTEST_PAUSE_MILLIS) {
+            return;
+        }
+        for (Held open : client.held) {
+            Violation.check(
+                    open.isVoid() || (!open.probe && !needsProbe(copy, delivery)),
+                    "probe not alone",
+                    "%s got %s while %s is open",
+                    client,
+                    copy,
+                    open.copy);
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.reprise.broker.engine.simulation;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** A running replay. Its copies count as owed from the start, whenever the broker adds them to the endpoint. */
+final class ReplayLedger {
+    final List<Copy> setAside;
+    final int ratePerSecond;
+
+    /** Whether the broker still holds live messages back. */
+    boolean holdsBack = true;
+
+    /** Whether the log was trimmed since the start, which may fail the replay. */
+    boolean trimmed;
+
+    private ReplayLedger(List<Copy> setAside, int ratePerSecond) {
+        this.setAside = new ArrayList<>(setAside);
+        this.ratePerSecond = ratePerSecond;
+    }
+
+    static void start(EndpointLedger endpoint, List<Sent> range, int ratePerSecond) {
+        if (endpoint.replay != null) {
+            fail(endpoint);
+        }
+        endpoint.copies.forEach(Copy::voidDelivery);
+        endpoint.replay = new ReplayLedger(endpoint.copies, ratePerSecond);
+        endpoint.copies.clear();
+        range.stream()
+                .filter(sent -> endpoint.attracts(sent.send()))
+                .forEach(sent -> endpoint.copies.add(Copy.replayed(endpoint, sent)));
+    }
+
+    /** Removes the replayed copies and restores the old backlog. */
+    static void fail(EndpointLedger endpoint) {
+        endpoint.copies.stream().filter(copy -> copy.replayed).toList().forEach(endpoint::discard);
+        endpoint.copies.forEach(Copy::voidDelivery);
+        endpoint.copies.addAll(0, endpoint.replay.setAside);
+        endpoint.replay = null;
+    }
+
+    static void complete(EndpointLedger endpoint) {
+        List.copyOf(endpoint.replay.setAside).forEach(endpoint::discard);
+        endpoint.replay = null;
+    }
+}

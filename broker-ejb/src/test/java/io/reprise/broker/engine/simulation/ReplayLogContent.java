@@ -1,0 +1,27 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.replay.ReplayLogStatus;
+import java.util.List;
+
+/** The replay log holds exactly the logged messages, stays within its quota, and is trimmed by the broker only when it is nearly full. */
+final class ReplayLogContent {
+    private ReplayLogContent() {}
+
+    static void reconcile(World world) {
+        ReplayLogStatus status = world.monitor().replayLog().status();
+        List<Sent> logged = world.ledger.logged();
+        int trimmed = logged.size() - (int) status.messages();
+        Violation.check(
+                trimmed >= 0 && status.usageBytes() <= World.REPLAY_LOG_BYTES,
+                "replay log",
+                "%s instead of %s",
+                status,
+                logged);
+        if (trimmed > 0) {
+            long neededBytes = Send.totalBytes(logged.stream().map(Sent::send)) + world.preparedBytes();
+            Violation.check(
+                    neededBytes > World.REPLAY_LOG_BYTES * 0.9, "replay log", "trimmed at %d bytes", neededBytes);
+            world.ledger.trimThrough(logged.get(trimmed - 1));
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.management.ReplayLogSettings;
+import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.replay.LoggedMessage;
+import io.reprise.broker.model.replay.ReplayEnd;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.topic.TopicFilter;
+import java.util.List;
+import java.util.Map;
+
+/** Replays and the replay log. Positions in the log are given in percent of its length. */
+final class ReplaySteps {
+    private ReplaySteps() {}
+
+    static void createLog(VpnAdministration vpn) {
+        vpn.createReplayLog(World.REPLAY_LOG, logSettings(true));
+        vpn.addReplayLogFilter(World.REPLAY_LOG, TopicFilter.of(Send.LOGGED_TOPICS));
+    }
+
+    private static ReplayLogSettings logSettings(boolean ingress) {
+        return ReplayLogSettings.DEFAULTS.with(Map.of(
+                "ingressEnabled",
+                ingress,
+                "egressEnabled",
+                true,
+                "topicFilterEnabled",
+                true,
+                "maxSpoolUsage",
+                World.REPLAY_LOG_BYTES / 1_000_000));
+    }
+
+    record StartReplay(String name, int fromPercent, int toPercent, int ratePerSecond) implements Step {
+        static StartReplay draw(Dice dice) {
+            return new StartReplay(
+                    dice.endpoint(),
+                    dice.pick(0, 0, 30, 60),
+                    dice.pick(100, 100, 70),
+                    dice.sometimes("replay rates", 60) ? dice.pick(1, 2) : 0);
+        }
+
+        @Override
+        public void apply(World world) {
+            world.ledger.endpoint(name).ifPresent(endpoint -> start(world, endpoint));
+        }
+
+        private void start(World world, EndpointLedger endpoint) {
+            List<Sent> log = world.ledger.logged();
+            int from = log.size() * fromPercent / 100;
+            int to = Math.min(log.size(), Math.max(from + 1, log.size() * toPercent / 100));
+            ReplayRequest request = new ReplayRequest(
+                    from == 0
+                            ? new ReplayStart.Beginning()
+                            : new ReplayStart.AfterMessage(id(world, log.get(from - 1))),
+                    to == log.size() ? new ReplayEnd.WholeLog() : new ReplayEnd.AtMessage(id(world, log.get(to - 1))),
+                    ratePerSecond);
+            try {
+                world.administration().replays().start(endpoint.kind(), name, request);
+            } catch (BrokerException e) {
+                Violation.check(endpoint.isPartitioned(), "refused replay", "%s", e.getMessage());
+                return;
+            }
+            ReplayLedger.start(endpoint, log.subList(from, to), ratePerSecond);
+        }
+    }
+
+    private static ReplicationGroupMsgId id(World world, Sent logged) {
+        LoggedMessage found =
+                world.monitor().replayLog().after(logged.msgId() - 1, 1).get(0);
+        Violation.check(found.msgId() == logged.msgId(), "replay log", "%s is not in the log", logged);
+        return found.id();
+    }
+
+    record CancelReplay(String name) implements Step {
+        static CancelReplay draw(Dice dice) {
+            return new CancelReplay(dice.endpoint());
+        }
+
+        @Override
+        public void apply(World world) {
+            world.ledger
+                    .endpoint(name)
+                    .filter(endpoint -> endpoint.replay != null)
+                    .ifPresent(endpoint -> {
+                        world.administration().replays().cancel(endpoint.kind(), name);
+                        ReplayLedger.fail(endpoint);
+                    });
+        }
+    }
+
+    record SetLogging(boolean enabled) implements Step {
+        static SetLogging draw(Dice dice) {
+            return new SetLogging(dice.percent(40));
+        }
+
+        @Override
+        public void apply(World world) {
+            world.administration().changeReplayLog(World.REPLAY_LOG, logSettings(enabled), -1);
+            world.ledger.logging = enabled;
+        }
+    }
+
+    record Trim(int percent) implements Step {
+        static Trim draw(Dice dice) {
+            return new Trim(dice.pick(20, 50, 99));
+        }
+
+        @Override
+        public void apply(World world) {
+            List<Sent> log = world.ledger.logged();
+            int count = log.size() * percent / 100;
+            if (count == 0) {
+                return;
+            }
+            long trimmed = world.administration().replayLog().trimBefore(id(world, log.get(count)));
+            Violation.check(trimmed == count, "replay log", "trimmed %d messages instead of %d", trimmed, count);
+            world.ledger.trimThrough(log.get(count - 1));
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageBuilder;
+import io.reprise.broker.model.message.PublisherStamp;
+import io.reprise.broker.model.topic.TopicName;
+import java.util.Arrays;
+import java.util.stream.Stream;
+
+/**
+ * A message that a step sends.
+ *
+ * @param number unique in a trace; it is also the publisher sequence
+ * @param key the partition key, which selectors also read
+ */
+record Send(
+        int number,
+        String topic,
+        int key,
+        int priority,
+        int ttlMillis,
+        int delayMillis,
+        int bodyBytes,
+        boolean retained) {
+    static final String LOGGED_TOPICS = "t/>";
+    static final int KEYS = 3;
+
+    private static final String NUMBER = "n";
+
+    static Send draw(Dice dice) {
+        String topic = dice.sometimes("queue sends", 15)
+                ? TopicName.QUEUE_PREFIX + dice.pick("a", "b")
+                : dice.pick("t/0", "t/0", "t/1");
+        return new Send(
+                dice.nextNumber(),
+                topic,
+                dice.below(KEYS),
+                dice.sometimes("priorities", 40) ? dice.pick(1, 7) : Message.DEFAULT_PRIORITY,
+                dice.sometimes("time to live", 25) ? dice.pick(500, 2_000, 10_000) : 0,
+                dice.sometimes("delivery times", 20) ? dice.pick(500, 3_000, 20_000) : 0,
+                dice.sometimes("large bodies", 40) ? dice.pick(2_000, 100_000, 200_000, 400_000) : 8,
+                dice.sometimes("retained", 40));
+    }
+
+    static Send plain(int number) {
+        return new Send(number, "t/0", 0, Message.DEFAULT_PRIORITY, 0, 0, 8, false);
+    }
+
+    /** Returns an upper bound on what quotas count for the messages, which includes properties and topics. */
+    static long totalBytes(Stream<Send> sends) {
+        return sends.mapToLong(send -> send.bodyBytes + 200).sum();
+    }
+
+    static int numberOf(Message message) {
+        return (Integer) message.properties().get(NUMBER);
+    }
+
+    MessageBuilder message(long nowMillis) {
+        return Message.to(TopicName.of(topic))
+                .publisher(new PublisherStamp("simulation", number))
+                .property(NUMBER, number)
+                .property("k", key)
+                .property("JMSXGroupID", "k" + key)
+                .correlationId("k" + key)
+                .priority(priority)
+                .ttlMillis(ttlMillis)
+                .deliveryTimeMillis(deliveryTimeMillis(nowMillis))
+                .retained(retained)
+                .bytes(body());
+    }
+
+    long deliveryTimeMillis(long nowMillis) {
+        return delayMillis == 0 ? 0 : nowMillis + delayMillis;
+    }
+
+    byte[] body() {
+        byte[] body = new byte[bodyBytes];
+        Arrays.fill(body, (byte) number);
+        return body;
+    }
+
+    @Override
+    public String toString() {
+        return "#" + number + " " + topic + " k" + key
+                + (priority == Message.DEFAULT_PRIORITY ? "" : " priority=" + priority)
+                + (ttlMillis == 0 ? "" : " ttl=" + ttlMillis)
+                + (delayMillis == 0 ? "" : " delay=" + delayMillis)
+                + (bodyBytes < 100 ? "" : " bytes=" + bodyBytes)
+                + (retained ? " retained" : "");
+    }
+}

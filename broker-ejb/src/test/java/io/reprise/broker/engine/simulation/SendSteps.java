@@ -1,0 +1,152 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.util.List;
+
+/** Sends and transactions. */
+final class SendSteps {
+    private static final int BRANCHES = 2;
+
+    private SendSteps() {}
+
+    record Publish(int node, boolean restricted, List<Send> sends) implements Step {
+        static Publish draw(Dice dice) {
+            return new Publish(dice.node(), dice.restricted(), dice.sends(dice.pick(1, 1, 1, 2, 5)));
+        }
+
+        @Override
+        public void apply(World world) {
+            Transaction transaction = new Transaction(world, sends, List.of());
+            CommitOutcome outcome = world.connect(node, restricted).commit(transaction.unit);
+            if (transaction.isStored(outcome, restricted)) {
+                transaction.committed(outcome.orThrow());
+            }
+        }
+    }
+
+    /** Sends a message twice under one sequence, the second time after any number of other steps. */
+    record Resend(int node, Send send) implements Step {
+        static final int FIRST_NUMBER = 1_000;
+
+        static Resend draw(Dice dice) {
+            return new Resend(dice.node(), Send.plain(FIRST_NUMBER + dice.below(3)));
+        }
+
+        @Override
+        public void apply(World world) {
+            if (world.ledger.confirmed.stream().noneMatch(sent -> sent.send().equals(send))) {
+                new Publish(node, false, List.of(send)).apply(world);
+                return;
+            }
+            Message again = send.message(world.ledger.nowMillis()).build();
+            CommitOutcome outcome = world.connect(node, false).commit(WorkUnit.publishing(again));
+            Violation.check(
+                    outcome instanceof CommitOutcome.Stored stored && stored.messages() == 0,
+                    "duplicate detection",
+                    "resending %s gave %s",
+                    send,
+                    outcome);
+        }
+    }
+
+    /** Acknowledges a consumer's oldest deliveries and sends messages, in one phase. */
+    record Commit(int slot, int acks, List<Send> sends) implements Step {
+        static Commit draw(Dice dice) {
+            return new Commit(dice.slot(), dice.pick(1, 2, 9), dice.sends(dice.below(2)));
+        }
+
+        @Override
+        public void apply(World world) {
+            world.onClient(slot, client -> {
+                List<Held> held = client.oldest(acks);
+                Transaction transaction = new Transaction(world, sends, held);
+                CommitOutcome outcome = client.binding.vpn.commit(transaction.unit);
+                if (transaction.isStored(outcome, client.binding.request.restricted())) {
+                    transaction.committed(outcome.orThrow());
+                } else {
+                    ConsumerSteps.settle(client, held, Outcome.FAIL);
+                }
+            });
+        }
+    }
+
+    /** A commit that the database refuses. None of it takes effect, and the consumer keeps its deliveries. */
+    record RefusedCommit(int slot) implements Step {
+        static RefusedCommit draw(Dice dice) {
+            return new RefusedCommit(dice.slot());
+        }
+
+        @Override
+        public void apply(World world) {
+            world.onClient(slot, client -> {
+                // These would be rejected before they reach the database, or change state when they are enlisted.
+                if (world.ledger.mayPublish && !client.isRemote()) {
+                    world.deployment.store().refuseNextAppend("refused by the simulation");
+                    commitInVain(world, client, client.oldest(2), "refused commit");
+                }
+            });
+        }
+    }
+
+    /** Commits acknowledgements and a send that must be rejected. {@link Conservation} notices if any part is stored. */
+    static void commitInVain(World world, Client client, List<Held> held, String rule) {
+        CommitOutcome outcome = client.binding.vpn.commit(new Transaction(world, List.of(Send.plain(0)), held).unit);
+        Violation.check(outcome instanceof CommitOutcome.Rejected, rule, "%s got %s", client, outcome);
+    }
+
+    /** Like {@link Commit}, as the first phase of an XA transaction. Remote consumers have no XA. */
+    record Prepare(int branch, int slot, int acks, List<Send> sends) implements Step {
+        static Prepare draw(Dice dice) {
+            return new Prepare(dice.below(BRANCHES), dice.slot(), dice.pick(0, 1, 1, 2), dice.sends(dice.below(3)));
+        }
+
+        @Override
+        public void apply(World world) {
+            world.onClient(slot, client -> {
+                if (!client.isRemote() && !world.branches.containsKey(branch)) {
+                    prepare(world, client, client.oldest(acks));
+                }
+            });
+        }
+
+        private void prepare(World world, Client client, List<Held> held) {
+            Transaction transaction = new Transaction(world, sends, held);
+            if (transaction.unit.isEmpty()) {
+                return;
+            }
+            CommitOutcome outcome = client.binding.vpn.prepare(Transaction.xid(branch), transaction.unit);
+            if (transaction.isStored(outcome, client.binding.request.restricted())) {
+                transaction.prepared();
+                world.branches.put(branch, transaction);
+            } else {
+                ConsumerSteps.settle(client, held, Outcome.FAIL);
+            }
+        }
+    }
+
+    record Decide(int branch, int node, boolean commit) implements Step {
+        static Decide draw(Dice dice) {
+            return new Decide(dice.below(BRANCHES), dice.node(), dice.percent(50));
+        }
+
+        @Override
+        public void apply(World world) {
+            Transaction transaction = world.branches.remove(branch);
+            if (transaction == null) {
+                return;
+            }
+            MessageVpn vpn = world.connect(node, false);
+            if (commit) {
+                transaction.committed(
+                        vpn.commitPrepared(Transaction.xid(branch)).orThrow());
+            } else {
+                vpn.rollbackPrepared(Transaction.xid(branch)).orThrow();
+                transaction.rolledBack();
+            }
+        }
+    }
+}

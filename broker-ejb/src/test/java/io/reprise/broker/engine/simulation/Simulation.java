@@ -1,0 +1,98 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.delivery.Delivery;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a trace, and checks the invariants after each step. */
+final class Simulation {
+    /** Reclaiming space takes the longest: a checkpoint, compaction, another checkpoint and the deletion. */
+    private static final int MAINTENANCE_ROUNDS = 8;
+
+    private final World world;
+    private final List<Invariant> invariants;
+
+    private Simulation(World world, EngineErrors errors) {
+        this.world = world;
+        this.invariants = List.of(
+                errors,
+                new ActiveConsumer(),
+                new DeliveryTimes(),
+                new DeliveryCounts(),
+                new ExclusiveOrder(),
+                new PartitionOrder(),
+                new RemoteProbes(),
+                new ReplayPace(),
+                new MessageStates(),
+                new LiveStreams(),
+                new DiskUsage(),
+                new Progress());
+    }
+
+    static Optional<Failure> run(Trace trace) {
+        try (EngineErrors errors = EngineErrors.capture();
+                World world = new World(trace.clustered())) {
+            Simulation simulation = new Simulation(world, errors);
+            List<Step> steps = trace.steps();
+            for (int i = 0; i < steps.size(); i++) {
+                Violation violation = simulation.attempt(steps.get(i));
+                if (violation != null) {
+                    return Optional.of(new Failure(trace.keeping(trace.kept().subList(0, i + 1)), violation));
+                }
+            }
+            return Optional.empty();
+        }
+    }
+
+    private @Nullable Violation attempt(Step step) {
+        try {
+            world.ledger.beginStep();
+            step.apply(world);
+            check();
+            while (step instanceof FinalDrain drain && drain.advance(world)) {
+                check();
+            }
+            return null;
+        } catch (Violation violation) {
+            return violation;
+        } catch (RuntimeException | AssertionError e) {
+            return new Violation("unexpected " + e.getClass().getSimpleName(), String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private void check() {
+        for (int round = 0; ; round++) {
+            observe();
+            try {
+                invariants.forEach(invariant -> invariant.checkIdle(world));
+                return;
+            } catch (Violation violation) {
+                if (round == MAINTENANCE_ROUNDS) {
+                    throw violation;
+                }
+                world.threads.runBackgroundTasks();
+            }
+        }
+    }
+
+    private void observe() {
+        world.runUntilIdle();
+        ReplayLogContent.reconcile(world);
+        new Conservation(world).reconcile();
+        for (Client client : world.clients.values()) {
+            for (Delivery delivery = client.nextArrival(); delivery != null; delivery = client.nextArrival()) {
+                record(client, delivery);
+            }
+        }
+        invariants.forEach(invariant -> invariant.observe(world));
+    }
+
+    private void record(Client client, Delivery delivery) {
+        Copy copy = Conservation.identify(client, delivery);
+        if (copy.present) {
+            invariants.forEach(invariant -> invariant.checkDelivery(world, client, copy, delivery));
+        }
+        client.hold(copy, delivery);
+    }
+}

@@ -1,0 +1,88 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.engine.configuration.EngineSettings;
+import io.reprise.broker.engine.store.InMemoryVpnCatalog;
+import io.reprise.broker.engine.store.InMemoryVpnStore;
+import io.reprise.broker.engine.vpn.EngineBroker;
+import io.reprise.broker.engine.vpn.InMemoryCluster;
+import io.reprise.broker.engine.vpn.TestSettings;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.HealthCheck;
+import java.time.Duration;
+
+/** One engine without a cluster. */
+final class SingleServer implements Deployment {
+    private final SimulatedThreads threads;
+    private final InMemoryVpnCatalog catalog;
+    private EngineBroker engine;
+
+    SingleServer(SimulatedThreads threads) {
+        this.threads = threads;
+        this.catalog = new InMemoryVpnCatalog(threads.clock());
+        this.engine = open();
+    }
+
+    private EngineBroker open() {
+        EngineSettings settings =
+                Deployment.settings(TestSettings.defaults("single")).build();
+        return EngineBroker.open(() -> catalog, threads.single(), settings, threads.clock());
+    }
+
+    @Override
+    public Broker broker(int node) {
+        return engine;
+    }
+
+    @Override
+    public Broker owner() {
+        return engine;
+    }
+
+    @Override
+    public boolean isOwner(int node) {
+        return true;
+    }
+
+    @Override
+    public InMemoryVpnStore store() {
+        return catalog.store(Broker.DEFAULT_VPN);
+    }
+
+    @Override
+    public boolean disrupts(Fault fault, int faultyNode, int consumerNode) {
+        return fault != Fault.CUT && fault != Fault.HANDOVER;
+    }
+
+    @Override
+    public void inject(Fault fault, int node) {
+        switch (fault) {
+            case CRASH -> {
+                store().takeOver();
+                restart();
+            }
+            case RESTART -> restart();
+            case FREEZE -> fence();
+            case CUT, HANDOVER -> {}
+        }
+    }
+
+    private void restart() {
+        engine.close(Duration.ZERO);
+        engine = open();
+    }
+
+    private void fence() {
+        InMemoryVpnStore fenced = store();
+        fenced.takeOver();
+        InMemoryCluster.soon().pollInSameThread().until(() -> {
+            threads.runBackgroundTasks();
+            threads.awaitTasks();
+            return store() != fenced && engine.health().stream().allMatch(HealthCheck::up);
+        });
+    }
+
+    @Override
+    public void close() {
+        engine.close(Duration.ZERO);
+    }
+}

@@ -1,0 +1,73 @@
+package io.reprise.broker.engine.simulation;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
+
+/** Draws the steps of a trace. They depend only on the seed, never on what the broker does. */
+final class StepCatalog {
+    private static final int STEPS = 100;
+    private static final String ALWAYS = "";
+
+    /** A kind of step, which occurs only in the traces that use its feature. */
+    private record Kind(String feature, int weight, Function<Dice, Step> draw) {}
+
+    private static final List<Kind> KINDS = List.of(
+            new Kind(ALWAYS, 16, SendSteps.Publish::draw),
+            new Kind("duplicates", 2, SendSteps.Resend::draw),
+            new Kind("faults", 1, SendSteps.RefusedCommit::draw),
+            new Kind("xa", 4, SendSteps.Prepare::draw),
+            new Kind("xa", 4, SendSteps.Decide::draw),
+            new Kind(ALWAYS, 6, SendSteps.Commit::draw),
+            new Kind(ALWAYS, 7, ConsumerSteps.Bind::draw),
+            new Kind("sessions", 2, ConsumerSteps.AddSession::draw),
+            new Kind(ALWAYS, 12, ConsumerSteps.Credit::draw),
+            new Kind(ALWAYS, 18, ConsumerSteps.Settle::draw),
+            new Kind(ALWAYS, 4, ConsumerSteps.Stop::draw),
+            new Kind("browsing", 2, ConsumerSteps.BrowseAll::draw),
+            new Kind("reconfiguration", 5, EndpointSteps.Configure::draw),
+            new Kind("pauses", 3, EndpointSteps.Configure::drawSwitch),
+            new Kind("subscriptions", 2, EndpointSteps.ToggleSubscription::draw),
+            new Kind("message actions", 3, EndpointSteps.MessageAction::draw),
+            new Kind("dead message queues", 3, EndpointSteps.Retry::draw),
+            new Kind("replay", 4, ReplaySteps.StartReplay::draw),
+            new Kind("replay", 1, ReplaySteps.CancelReplay::draw),
+            new Kind("trimming", 1, ReplaySteps.Trim::draw),
+            new Kind("trimming", 1, ReplaySteps.SetLogging::draw),
+            new Kind("access rules", 3, AccessSteps::draw),
+            new Kind("live", 3, LiveSteps.Subscribe::draw),
+            new Kind("live", 2, LiveSteps.PauseReading::draw),
+            new Kind("live", 1, LiveSteps.Recover::draw),
+            new Kind("history", 1, LiveSteps.LimitHistory::draw),
+            new Kind(ALWAYS, 8, TimeSteps.Advance::draw),
+            new Kind("large bodies", 1, dice -> new TimeSteps.Rest()),
+            new Kind("faults", 3, Inject::draw));
+
+    private StepCatalog() {}
+
+    static List<Step> draw(long seed, boolean clustered) {
+        Dice dice = new Dice(clustered ? ~seed : seed);
+        List<Step> steps = new ArrayList<>(EndpointSteps.setUp(dice));
+        List<Kind> weighted = new ArrayList<>();
+        for (Kind kind : KINDS) {
+            boolean required = kind.feature().equals(ALWAYS)
+                    || (clustered && kind.feature().equals("faults"));
+            if (required || dice.uses(kind.feature())) {
+                weighted.addAll(Collections.nCopies(kind.weight() * dice.pick(1, 2, 2, 3), kind));
+            }
+        }
+        if (dice.uses("backlog")) {
+            steps.add(new SendSteps.Publish(0, false, dice.sends(8)));
+        }
+        for (int slot = 0; slot < dice.slots(); slot++) {
+            steps.add(ConsumerSteps.Bind.draw(dice, slot));
+        }
+        for (int i = 0; i < STEPS; i++) {
+            steps.add(weighted.get(dice.below(weighted.size())).draw().apply(dice));
+        }
+        steps.add(new FinalDrain());
+        steps.add(new TimeSteps.Rest());
+        return steps;
+    }
+}

@@ -1,0 +1,99 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.engine.store.InMemoryVpnStore;
+import io.reprise.broker.engine.vpn.InMemoryCluster;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.vpn.Broker;
+import java.util.stream.IntStream;
+
+/** An {@link InMemoryCluster} of three nodes. */
+final class ThreeNodes implements Deployment {
+    static final int SIZE = 3;
+
+    private final InMemoryCluster cluster;
+    private InMemoryCluster.Node owner;
+
+    ThreeNodes(SimulatedThreads threads) {
+        cluster = InMemoryCluster.start(SIZE, Deployment::settings, threads);
+        owner = cluster.owner(Broker.DEFAULT_VPN);
+    }
+
+    @Override
+    public Broker broker(int node) {
+        return cluster.node(node).broker();
+    }
+
+    @Override
+    public Broker owner() {
+        return owner.engine();
+    }
+
+    @Override
+    public boolean isOwner(int node) {
+        return cluster.node(node) == owner;
+    }
+
+    @Override
+    public InMemoryVpnStore store() {
+        return cluster.catalog().store(Broker.DEFAULT_VPN);
+    }
+
+    @Override
+    public boolean disrupts(Fault fault, int faultyNode, int consumerNode) {
+        if (fault == Fault.HANDOVER) {
+            return !isOwner(faultyNode);
+        }
+        // When the views merge after a freeze or a cut, all links end.
+        boolean merges = fault == Fault.FREEZE || fault == Fault.CUT;
+        boolean newOwner = isOwner(faultyNode) && fault != Fault.CUT;
+        return newOwner || (!isOwner(consumerNode) && (merges || consumerNode == faultyNode));
+    }
+
+    @Override
+    public void inject(Fault fault, int number) {
+        InMemoryCluster.Node node = cluster.node(number);
+        switch (fault) {
+            case CRASH -> {
+                node.kill();
+                node.restart();
+            }
+            case RESTART -> {
+                node.stop();
+                cluster.owner(Broker.DEFAULT_VPN);
+                node.restart();
+            }
+            case HANDOVER -> cluster.handOver(Broker.DEFAULT_VPN, node);
+            case FREEZE -> {
+                node.freeze();
+                cluster.owner(Broker.DEFAULT_VPN);
+                // Otherwise the other nodes could link to it again, until it notices that it is fenced.
+                InMemoryCluster.soon().until(() -> !serves(node));
+                node.heal();
+            }
+            case CUT -> {
+                node.cut();
+                node.heal();
+            }
+        }
+        cluster.awaitReady();
+        owner = cluster.owner(Broker.DEFAULT_VPN);
+        IntStream.range(0, SIZE)
+                .forEach(each -> InMemoryCluster.soon()
+                        .ignoreException(BrokerException.class)
+                        .untilAsserted(() -> cluster.node(each).vpn().preparedBranches()));
+    }
+
+    private static boolean serves(InMemoryCluster.Node node) {
+        return node.engine().health().stream().anyMatch(check -> check.name().startsWith("committer.") && check.up());
+    }
+
+    @Override
+    public void awaitNetwork() {
+        IntStream.range(0, SIZE).forEach(node -> cluster.node(node).port().awaitDelivered());
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
+    }
+}

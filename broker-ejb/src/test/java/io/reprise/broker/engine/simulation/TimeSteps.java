@@ -1,0 +1,32 @@
+package io.reprise.broker.engine.simulation;
+
+import java.time.Duration;
+
+/** The passing of time. */
+final class TimeSteps {
+    private TimeSteps() {}
+
+    /** @param maintain whether the background tasks run afterwards, such as expiry, checkpoints and compaction */
+    record Advance(int millis, boolean maintain) implements Step {
+        static Advance draw(Dice dice) {
+            return new Advance(dice.pick(0, 250, 500, 1_000, 1_000, 2_000, 8_000), dice.percent(60));
+        }
+
+        @Override
+        public void apply(World world) {
+            world.threads.clock().advance(Duration.ofMillis(millis));
+            if (maintain) {
+                world.threads.runBackgroundTasks();
+            }
+        }
+    }
+
+    /** Leaves the broker alone for the time in which it must reclaim space. */
+    record Rest() implements Step {
+        @Override
+        public void apply(World world) {
+            new Advance(30_000, true).apply(world);
+            world.ledger.restedStep = world.ledger.step();
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.topic.TopicName;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** A work unit, and what storing it means for the ledger. Its messages are routed when it is created. */
+final class Transaction {
+    final WorkUnit unit = new WorkUnit();
+
+    private final Ledger ledger;
+    private final List<Send> sends;
+    private final List<Held> acknowledged;
+    private final long sentMillis;
+    private final boolean logging;
+    private final long reservedBytes;
+
+    /** For each message, its endpoints and its expiry there. */
+    private final Map<Send, Map<EndpointLedger, Long>> routes = new HashMap<>();
+
+    Transaction(World world, List<Send> sends, List<Held> acknowledged) {
+        this.ledger = world.ledger;
+        this.logging = ledger.logging;
+        this.reservedBytes = world.preparedBytes();
+        this.sends = sends;
+        this.acknowledged = acknowledged;
+        this.sentMillis = ledger.nowMillis();
+        for (Send send : sends) {
+            unit.publish(send.message(sentMillis).build());
+            routes.put(
+                    send,
+                    ledger.endpoints().stream()
+                            .filter(endpoint -> endpoint.attracts(send))
+                            .collect(Collectors.toMap(
+                                    endpoint -> endpoint, endpoint -> Copy.expiry(endpoint, send.ttlMillis()))));
+        }
+        acknowledged.forEach(
+                held -> Optional.ofNullable(held.client.enlist(held.delivery)).ifPresent(unit::acknowledge));
+    }
+
+    static BranchId xid(int branch) {
+        return new BranchId(1, ByteBuffer.allocate(4).putInt(branch).array(), new byte[] {1});
+    }
+
+    long sizeBytes() {
+        return Send.totalBytes(sends.stream());
+    }
+
+    /** Checks that the broker rejected the unit exactly if it had to, and returns whether it stored it. */
+    boolean isStored(CommitOutcome outcome, boolean restricted) {
+        boolean denied = restricted && !ledger.mayPublish && !sends.isEmpty();
+        boolean unroutable = sends.stream()
+                .anyMatch(send -> TopicName.of(send.topic()).isQueueTopic()
+                        && routes.get(send).isEmpty());
+        boolean mayExceedLog = logging && sizeBytes() + reservedBytes > World.REPLAY_LOG_BYTES;
+        boolean expected = outcome instanceof CommitOutcome.Rejected
+                ? denied || unroutable || mayExceedLog
+                : outcome instanceof CommitOutcome.Stored && !denied && !unroutable;
+        Violation.check(
+                expected, "outcome of a send", "%s, although denied=%s, missing queue=%s", outcome, denied, unroutable);
+        return outcome instanceof CommitOutcome.Stored;
+    }
+
+    void prepared() {
+        acknowledged.forEach(Held::prepared);
+    }
+
+    void committed(CommitOutcome.Stored stored) {
+        long msgId = stored.firstMsgId();
+        Violation.check(stored.messages() == sends.size(), "outcome of a send", "%s for %s", stored, sends);
+        for (Send send : sends) {
+            Sent sent = new Sent(
+                    send,
+                    msgId++,
+                    sentMillis,
+                    ledger.nowMillis(),
+                    logging && !TopicName.of(send.topic()).isQueueTopic());
+            Violation.check(
+                    ledger.confirmed.stream().allMatch(earlier -> earlier.msgId() < sent.msgId()),
+                    "total order",
+                    "%s has no higher id than the messages before it",
+                    sent);
+            ledger.confirmed.add(sent);
+            routes.get(send).forEach((endpoint, expiry) -> endpoint.copies.add(Copy.published(endpoint, sent, expiry)));
+        }
+        acknowledged.forEach(Held::acknowledged);
+    }
+
+    void rolledBack() {
+        acknowledged.forEach(Held::rolledBack);
+    }
+}

@@ -1,0 +1,115 @@
+package io.reprise.broker.engine.simulation;
+
+import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.store.LogEntry;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** The broker under test, its clients, and the ledger of what it owes them. Only the simulation's thread uses it. */
+final class World implements AutoCloseable {
+    static final String USER = "client";
+    static final String REPLAY_LOG = "log";
+    static final int REPLAY_LOG_BYTES = 2_000_000;
+    static final ClientIdentity IDENTITY = new ClientIdentity(USER, "10.1.2.3", false);
+
+    private static final int MAX_ROUNDS = 500;
+
+    final SimulatedThreads threads = new SimulatedThreads();
+    final Ledger ledger = new Ledger(threads.clock());
+    final Map<Integer, Client> clients = new TreeMap<>();
+    final Map<Integer, Transaction> branches = new TreeMap<>();
+    final Map<Integer, Subscriber> subscribers = new TreeMap<>();
+    final Deployment deployment;
+
+    World(boolean clustered) {
+        deployment = clustered ? new ThreeNodes(threads) : new SingleServer(threads);
+        VpnAdministration vpn = administration();
+        ReplaySteps.createLog(vpn);
+        createEndpoint(EndpointKind.QUEUE, Ledger.PARK, Map.of("deadMsgQueue", ""), List.of());
+        createEndpoint(EndpointKind.QUEUE, Ledger.DEAD, Map.of("deadMsgQueue", Ledger.PARK), List.of());
+        AccessSteps.createUser(vpn);
+    }
+
+    void createEndpoint(EndpointKind kind, String name, Map<String, ?> attributes, List<TopicFilter> filters) {
+        EndpointSettings settings = EndpointSettings.clientCreated(kind)
+                .with(Map.of("permission", "consume", "maxBindCount", 10, "deadMsgQueue", Ledger.DEAD))
+                .with(attributes);
+        administration().createEndpoint(kind, name, settings, filters);
+        ledger.add(new EndpointLedger(ledger, name, settings, filters));
+    }
+
+    /** Node 0 is the owner at first, and reaches it over a link after a handover. */
+    VpnAdministration administration() {
+        return deployment.broker(0).administration(Broker.DEFAULT_VPN);
+    }
+
+    /** Reads the broker's state without adding traffic to the links. */
+    VpnAdministration monitor() {
+        return deployment.owner().administration(Broker.DEFAULT_VPN);
+    }
+
+    /** @param restricted whether the access rules of {@link #USER} apply */
+    MessageVpn connect(int node, boolean restricted) {
+        Broker broker = deployment.broker(node);
+        return restricted ? broker.vpn(Broker.DEFAULT_VPN, IDENTITY) : broker.vpn(Broker.DEFAULT_VPN);
+    }
+
+    /** Returns an upper bound on the room that prepared transactions have reserved in the replay log. */
+    long preparedBytes() {
+        return branches.values().stream().mapToLong(Transaction::sizeBytes).sum();
+    }
+
+    void onClient(int slot, Consumer<Client> action) {
+        Optional.ofNullable(clients.get(slot)).ifPresent(action);
+    }
+
+    /** Lets the clients receive until neither they nor the engine have anything left to do. */
+    void runUntilIdle() {
+        awaitEngine();
+        boolean changed = !clients.isEmpty();
+        for (int round = 0; changed; round++) {
+            Violation.check(round < MAX_ROUNDS, "never idle", "consumers and broker keep waking each other");
+            long commitNo = lastCommitNo();
+            changed = false;
+            for (Client client : clients.values()) {
+                if (client.run()) {
+                    changed = true;
+                    awaitEngine();
+                }
+            }
+            // A poll that finds nothing may still have dead-lettered a message.
+            awaitEngine();
+            changed |= commitNo != lastCommitNo() || clients.values().stream().anyMatch(Client::hasTasks);
+        }
+    }
+
+    void awaitEngine() {
+        long before;
+        do {
+            before = threads.submitted() + lastCommitNo();
+            threads.awaitTasks();
+            deployment.awaitNetwork();
+            deployment.owner().vpn(Broker.DEFAULT_VPN).preparedBranches();
+        } while (before != threads.submitted() + lastCommitNo());
+    }
+
+    private long lastCommitNo() {
+        List<LogEntry> log = deployment.store().log();
+        return log.get(log.size() - 1).commitNo();
+    }
+
+    @Override
+    public void close() {
+        deployment.close();
+        threads.close();
+    }
+}
