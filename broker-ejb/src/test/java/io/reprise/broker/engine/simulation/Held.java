@@ -55,6 +55,10 @@ final class Held {
     }
 
     void released() {
+        if (isVoid()) {
+            // The broker counted it provisionally when a replay restored the message, and may take that back.
+            copy.minAttempts = Math.max(0, copy.minAttempts - 1);
+        }
         end();
         if (client.isRemote()) {
             copy.dueMillis = Math.max(copy.dueMillis, nowMillis() + RELEASE_DELAY_MILLIS);

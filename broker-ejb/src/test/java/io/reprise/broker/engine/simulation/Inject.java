@@ -35,6 +35,8 @@ record Inject(Deployment.Fault fault, int node) implements Step {
                 .until(() -> ended.stream()
                         .allMatch(client -> !client.binding.open
                                 || client.binding.flow.end().isPresent()));
+        // A fenced node stands by again only after a delay, which the simulated clock does not time.
+        world.threads.runRetries();
         world.awaitEngine();
 
         running.forEach(held -> SendSteps.commitInVain(world, held.client, List.of(held), "lost delivery committed"));

@@ -12,6 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The clock and threads of all engines in a run. Time and periodic tasks advance only on request, and all other work is counted. */
 final class SimulatedThreads implements InMemoryCluster.Environment, AutoCloseable {
+    private static final int MAX_RETRIES = 8;
+
     private final SettableClock clock = new SettableClock();
     private final List<HandDrivenDuties> engines = new CopyOnWriteArrayList<>();
     private final AtomicLong submitted = new AtomicLong();
@@ -88,10 +90,15 @@ final class SimulatedThreads implements InMemoryCluster.Environment, AutoCloseab
 
     /** Runs each periodic task once, and each engine's next attempt to open the VPN. */
     void runBackgroundTasks() {
+        engines.forEach(HandDrivenDuties::runAll);
+        runRetries();
+    }
+
+    /** Runs the tasks that were scheduled for later. Each attempt to open the VPN may schedule another, and some are obsolete. */
+    void runRetries() {
         try {
             for (HandDrivenDuties duties : engines) {
-                duties.runAll();
-                if (duties.hasRetry()) {
+                for (int i = 0; i < MAX_RETRIES && duties.hasRetry(); i++) {
                     duties.retry();
                 }
             }
