@@ -32,6 +32,9 @@ final class EndpointLedger {
 
     EndpointSettings settings;
 
+    /** The lowest delivery limit so far. An attempt that began as the last one still runs alone after the limit is raised. */
+    int lowestLimit = Integer.MAX_VALUE;
+
     /** Whether a fault or a failed batch may have left doubted messages. */
     boolean hasDoubts;
 

@@ -88,6 +88,9 @@ final class EndpointSteps {
         public void apply(World world) {
             world.ledger.endpoint(name).ifPresent(endpoint -> {
                 endpoint.settings = endpoint.settings.with(change);
+                if (endpoint.settings.maxRedelivery() > 0) {
+                    endpoint.lowestLimit = Math.min(endpoint.lowestLimit, endpoint.settings.maxRedelivery());
+                }
                 world.administration().changeEndpoint(endpoint.kind(), name, endpoint.settings, -1);
             });
         }

@@ -35,13 +35,23 @@ final class LiveStreams implements Invariant {
             return any;
         }
         Violation.check(
-                subscriber.lagged || isRevoked(world, subscriber),
+                subscriber.lagged || isRevoked(world, subscriber) || mayMissDelayed(world.ledger, subscriber),
                 "subscription ended",
                 "%s: %s",
                 subscriber,
                 subscriber.subscription.endReason());
         new LiveSteps.Recover(subscriber.request.slot()).apply(world);
         return world.subscribers.containsValue(subscriber);
+    }
+
+    /** See the limits in docs/snapshots.md. The subscriber's recovery is still checked. */
+    private static boolean mayMissDelayed(Ledger ledger, Subscriber subscriber) {
+        return ledger.confirmed.stream()
+                .filter(sent -> sent.isDelayed()
+                        && sent.deliveryTimeMillis() > subscriber.afterMillis
+                        && sent.deliveryTimeMillis() <= ledger.nowMillis())
+                .anyMatch(sent -> subscriber.wants(sent)
+                        && !subscriber.received.contains(sent.send().number()));
     }
 
     private static boolean isRevoked(World world, Subscriber subscriber) {

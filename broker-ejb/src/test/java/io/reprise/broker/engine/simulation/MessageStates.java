@@ -37,7 +37,11 @@ final class MessageStates implements Invariant {
                 "%s is with %s",
                 copy,
                 copy.holder == null ? "no consumer" : copy.holder.client);
-        boolean dead = copy.isListedAs(MessageState.HELD) || copy.condemnedStep == copy.endpoint.ledger.step();
+        // Only a consumer moves a held message that is at its delivery limit.
+
+        boolean bound = copy.endpoint.bindings.stream().anyMatch(binding -> binding.open);
+        boolean dead = (copy.isListedAs(MessageState.HELD) && (bound || copy.maxAttempts == 0))
+                || copy.condemnedStep == copy.endpoint.ledger.step();
         Violation.check(
                 !dead || !copy.endpoint.canDeadLetter(copy), "not dead-lettered", "%s, although there is room", copy);
     }

@@ -47,7 +47,7 @@ final class Progress implements Invariant {
         EndpointLedger endpoint = client.binding.endpoint;
         return endpoint.hasDoubts
                 && endpoint.clients().anyMatch(other -> other != client && !other.held.isEmpty())
-                && endpoint.copies.stream().anyMatch(copy -> endpoint.policy().isExhausted(copy.maxAttempts + 1));
+                && endpoint.copies.stream().anyMatch(copy -> copy.maxAttempts + 1 >= endpoint.lowestLimit);
     }
 
     /** Names the cause, so that the search reports each. */
