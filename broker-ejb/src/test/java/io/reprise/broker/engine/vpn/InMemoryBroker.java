@@ -6,6 +6,7 @@ import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.store.InMemoryVpnCatalog;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
+import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
@@ -102,6 +103,11 @@ public final class InMemoryBroker implements AutoCloseable {
     /** Returns the administration of the default VPN. */
     public VpnAdministration administration() {
         return broker().administration(Broker.DEFAULT_VPN);
+    }
+
+    /** Returns the alarms of the node that owns the VPNs, which raises those about endpoints. */
+    public Alarms ownerAlarms() {
+        return broker.shared(Alarms.class, Alarms::new);
     }
 
     /** Returns the current store of a VPN, for injecting database faults. */

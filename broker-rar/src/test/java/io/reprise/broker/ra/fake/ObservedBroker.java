@@ -4,6 +4,7 @@ import io.reprise.broker.engine.vpn.InMemoryBroker;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.vpn.Broker;
@@ -49,6 +50,10 @@ public final class ObservedBroker implements AfterEachCallback {
 
     public <T> T shared(Class<T> type, Supplier<T> maker) {
         return spi.shared(type, maker);
+    }
+
+    public Alarms ownerAlarms() {
+        return engine.ownerAlarms();
     }
 
     public HealthCheck health(String name) {

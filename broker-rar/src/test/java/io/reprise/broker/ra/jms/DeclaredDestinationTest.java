@@ -121,7 +121,7 @@ final class DeclaredDestinationTest extends ClientFixture {
 
     @Test
     void raisesAnAlarmWhileAMessageFailsWithoutLimit() throws JMSException {
-        Alarms alarms = broker.shared(Alarms.class, Alarms::new);
+        Alarms alarms = broker.ownerAlarms();
         Session transacted = session(Session.SESSION_TRANSACTED);
         MessageConsumer consumer = transacted.createConsumer(orders);
         put("poison");

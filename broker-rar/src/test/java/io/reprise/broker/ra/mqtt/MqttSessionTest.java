@@ -13,7 +13,6 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.AlarmCode;
-import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.testing.MqttPeer;
 import io.reprise.broker.model.testing.MqttPeer.Packet;
 import io.reprise.broker.model.vpn.Caller;
@@ -265,8 +264,7 @@ class MqttSessionTest extends MqttFixture {
         publisher.publish("t", 1, "x".repeat(100_000));
 
         assertThat(queueOf("a").spooledMsgCount()).isEqualTo(1);
-        eventually(() -> engine.broker()
-                .shared(Alarms.class, Alarms::new)
+        eventually(() -> engine.ownerAlarms()
                 .holds(AlarmCode.ENDPOINT_FILLING, VPN, "queue '" + SessionQueues.nameOf("a") + "'"));
     }
 

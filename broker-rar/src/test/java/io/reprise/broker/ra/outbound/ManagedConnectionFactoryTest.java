@@ -2,6 +2,7 @@ package io.reprise.broker.ra.outbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.ra.adapter.RepriseResourceAdapter;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
@@ -60,7 +61,9 @@ class ManagedConnectionFactoryTest {
 
         broker.spi().deleteVpn("shop", -1);
 
-        assertThat(factory.getInvalidConnections(Set.of(pooled))).containsExactly(pooled);
+        // A node that does not own the VPN learns of the deletion at its next check.
+        await().untilAsserted(() ->
+                assertThat(factory.getInvalidConnections(Set.of(pooled))).containsExactly(pooled));
         assertThat(factory.matchManagedConnections(Set.of(pooled), subject, REQUEST))
                 .isNull();
         pooled.destroy();
