@@ -5,7 +5,9 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import javax.transaction.xa.Xid;
 
 /** Lists a VPN's branches without waiting for a database that is down. WildFly cannot stop during a recovery scan [LOG.md L25]. */
@@ -24,12 +26,27 @@ final class RecoveryScan {
                     state.branches().forEach(branch -> branches.add(branch.branch()));
                 })
                 .whenSettled(Runnable::run, listed::complete);
-        while (!listed.thenApply(outcome -> true)
-                .completeOnTimeout(false, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)
-                .join()) {
+        while (!isDoneSoon(listed)) {
             core.requireDatabase();
         }
         listed.join().orThrow();
         return branches;
+    }
+
+    /** {@code completeOnTimeout} would start a JDK thread that keeps the deployment's class loader alive. */
+    private static boolean isDoneSoon(CompletableFuture<CommitOutcome> listed) {
+        boolean interrupted = Thread.interrupted();
+        try {
+            listed.get(CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            interrupted = true;
+        } catch (ExecutionException | TimeoutException notListed) {
+            return listed.isDone();
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+        return listed.isDone();
     }
 }

@@ -5,9 +5,10 @@ import io.undertow.protocols.http2.Http2Channel;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.server.protocol.http2.Http2ServerConnection;
-import io.undertow.util.AttachmentKey;
 import java.io.IOException;
 import java.lang.reflect.Field;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.xnio.Options;
@@ -17,38 +18,61 @@ import org.xnio.Options;
  * on which the client sends nothing, as during an event stream or a long poll. A client answers each ping [RFC 9113 §6.7], so the
  * time-out closes only connections whose client is gone.
  */
-record Http2KeepAlive(HttpHandler next) implements HttpHandler {
+final class Http2KeepAlive implements HttpHandler {
     private static final System.Logger LOG = SafeLogger.of(Http2KeepAlive.class);
-    private static final AttachmentKey<Pinger> PINGER = AttachmentKey.create(Pinger.class);
     private static final @Nullable Field CHANNEL = channelField();
 
     /** Leaves room for a late answer. */
     private static final int PINGS_PER_TIMEOUT = 4;
+
+    private final HttpHandler next;
+
+    /**
+     * The unfinished requests of each connection that has a timer. An attachment on the connection would keep the class loader of
+     * an undeployed broker alive.
+     */
+    private final Map<Http2Channel, Integer> requests = new ConcurrentHashMap<>();
+
+    Http2KeepAlive(HttpHandler next) {
+        this.next = next;
+    }
 
     @Override
     public void handleRequest(HttpServerExchange exchange) throws Exception {
         if (CHANNEL != null
                 && !exchange.isComplete()
                 && exchange.getConnection() instanceof Http2ServerConnection stream) {
-            Pinger pinger = pingerOf((Http2Channel) CHANNEL.get(stream));
-            pinger.requestStarted();
-            exchange.addExchangeCompleteListener((finished, following) -> {
-                pinger.requestFinished();
-                following.proceed();
-            });
+            watch((Http2Channel) CHANNEL.get(stream), exchange);
         }
         next.handleRequest(exchange);
     }
 
-    private static Pinger pingerOf(Http2Channel channel) throws IOException {
-        synchronized (PINGER) {
-            Pinger pinger = channel.getAttachment(PINGER);
-            if (pinger == null) {
-                Integer timeoutMillis = channel.getOption(Options.READ_TIMEOUT);
-                pinger = new Pinger(channel, timeoutMillis == null ? 0 : timeoutMillis / PINGS_PER_TIMEOUT);
-                channel.putAttachment(PINGER, pinger);
+    private void watch(Http2Channel channel, HttpServerExchange exchange) throws IOException {
+        Integer timeoutMillis = channel.getOption(Options.READ_TIMEOUT);
+        if (timeoutMillis == null || timeoutMillis <= 0) {
+            return;
+        }
+        requests.compute(channel, (same, count) -> {
+            if (count == null) {
+                schedule(channel, timeoutMillis / PINGS_PER_TIMEOUT);
             }
-            return pinger;
+            return count == null ? 1 : count + 1;
+        });
+        exchange.addExchangeCompleteListener((finished, following) -> {
+            requests.computeIfPresent(channel, (same, count) -> count - 1);
+            following.proceed();
+        });
+    }
+
+    private void schedule(Http2Channel channel, int intervalMillis) {
+        channel.getIoThread()
+                .executeAfter(() -> ping(channel, intervalMillis), Math.max(1, intervalMillis), TimeUnit.MILLISECONDS);
+    }
+
+    private void ping(Http2Channel channel, int intervalMillis) {
+        if (requests.computeIfPresent(channel, (same, count) -> count > 0 && channel.isOpen() ? count : null) != null) {
+            channel.sendPing(new byte[8]);
+            schedule(channel, intervalMillis);
         }
     }
 
@@ -64,47 +88,6 @@ record Http2KeepAlive(HttpHandler next) implements HttpHandler {
                     "Cannot ping HTTP/2 clients; the read-timeout ends their streams",
                     unsupported);
             return null;
-        }
-    }
-
-    /** One timer per connection, however many requests it carries. */
-    private static final class Pinger {
-        private final Http2Channel channel;
-        private final int intervalMillis;
-        private int unfinishedRequests;
-        private boolean scheduled;
-
-        Pinger(Http2Channel channel, int intervalMillis) {
-            this.channel = channel;
-            this.intervalMillis = intervalMillis;
-        }
-
-        synchronized void requestStarted() {
-            unfinishedRequests++;
-            if (!scheduled && intervalMillis > 0) {
-                scheduled = true;
-                schedule();
-            }
-        }
-
-        synchronized void requestFinished() {
-            unfinishedRequests--;
-        }
-
-        private synchronized boolean continues() {
-            scheduled = unfinishedRequests > 0 && channel.isOpen();
-            return scheduled;
-        }
-
-        private void schedule() {
-            channel.getIoThread().executeAfter(this::ping, intervalMillis, TimeUnit.MILLISECONDS);
-        }
-
-        private void ping() {
-            if (continues()) {
-                channel.sendPing(new byte[8]);
-                schedule();
-            }
         }
     }
 }
