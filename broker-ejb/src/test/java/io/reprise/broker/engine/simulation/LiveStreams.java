@@ -44,14 +44,15 @@ final class LiveStreams implements Invariant {
         return world.subscribers.containsValue(subscriber);
     }
 
-    /** See the limits in docs/snapshots.md. The subscriber's recovery is still checked. */
+    /** Subscribers do not read during a rest, which exceeds the 15 s that they have for a large message. Recovery is still checked. */
     private static boolean mayMissDelayed(Ledger ledger, Subscriber subscriber) {
-        return ledger.confirmed.stream()
-                .filter(sent -> sent.isDelayed()
-                        && sent.deliveryTimeMillis() > subscriber.afterMillis
-                        && sent.deliveryTimeMillis() <= ledger.nowMillis())
-                .anyMatch(sent -> subscriber.wants(sent)
-                        && !subscriber.received.contains(sent.send().number()));
+        return ledger.restedStep == ledger.step()
+                && ledger.confirmed.stream()
+                        .filter(sent -> sent.isDelayed()
+                                && sent.deliveryTimeMillis() > subscriber.afterMillis
+                                && sent.deliveryTimeMillis() <= ledger.nowMillis())
+                        .anyMatch(sent -> subscriber.wants(sent)
+                                && !subscriber.received.contains(sent.send().number()));
     }
 
     private static boolean isRevoked(World world, Subscriber subscriber) {
