@@ -485,7 +485,9 @@ public final class EngineBroker implements Broker {
         checks.add(new HealthCheck(
                 "database", database != null && fault.isEmpty(), fault.isEmpty() ? databaseDetail : fault));
         for (VpnLife life : vpns.lives()) {
-            checks.add(life.health(AlarmWatch.STALLED));
+            HealthCheck check = life.health(AlarmWatch.STALLED);
+            // A standby is about to give up any VPN that it still serves, so its failures concern the whole server.
+            checks.add(vpns.isStandby() ? new HealthCheck(check.name(), check.up(), check.detail()) : check);
         }
         parts.failures().check().ifPresent(checks::add);
         checks.addAll(reported.values());
