@@ -121,9 +121,14 @@ final class CommittedFeed {
         }
     }
 
-    /** A prepared branch acknowledges it: nobody gets it until that is decided. */
-    void prepared(long msgId) {
-        monitor.change(() -> monitor.places().prepared(msgId));
+    /** Holds the messages of a prepared branch in one step, so that the room freed by one cannot let another's key pass. */
+    void prepared(List<Long> msgIds) {
+        Runnable hold = () -> msgIds.forEach(monitor.places()::prepared);
+        if (msgIds.size() == 1) {
+            monitor.change(hold);
+        } else {
+            monitor.changeForAll(hold);
+        }
     }
 
     /** The endpoint's settings or subscriptions changed. */

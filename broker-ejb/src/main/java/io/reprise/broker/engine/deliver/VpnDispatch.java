@@ -27,7 +27,9 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.Statistic;
 import io.reprise.broker.model.replay.ReplayFailure;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -369,14 +371,24 @@ public final class VpnDispatch {
                 dispatch.feed().reserved(horizon.priority(), horizon.msgId());
             }
         } else if (effect instanceof BranchPrepared prepared) {
-            for (AckRef ack : prepared.work().acknowledgements()) {
-                EndpointDispatch dispatch = generation(ack.endpointId(), ack.generation());
-                if (dispatch != null) {
-                    dispatch.feed().prepared(ack.msgId());
-                    dispatch.replayMayGoOn();
-                }
+            prepared(prepared.work().acknowledgements());
+        }
+    }
+
+    private void prepared(List<AckRef> acknowledgements) {
+        Map<EndpointDispatch, List<Long>> byEndpoint = new IdentityHashMap<>(2);
+        for (AckRef ack : acknowledgements) {
+            EndpointDispatch dispatch = generation(ack.endpointId(), ack.generation());
+            if (dispatch != null) {
+                byEndpoint
+                        .computeIfAbsent(dispatch, unused -> new ArrayList<>(1))
+                        .add(ack.msgId());
             }
         }
+        byEndpoint.forEach((dispatch, msgIds) -> {
+            dispatch.feed().prepared(msgIds);
+            dispatch.replayMayGoOn();
+        });
     }
 
     private void removed(Removed removed) {

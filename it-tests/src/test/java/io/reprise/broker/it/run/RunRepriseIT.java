@@ -148,7 +148,7 @@ class RunRepriseIT {
 
             assertThat(run.exitStatus()).isEqualTo(1);
             assertThat(run.said())
-                    .contains("Reprise can't run: Port " + taken.getLocalPort()
+                    .contains("Reprise can't run: The step \"start the server\" failed: Port " + taken.getLocalPort()
                             + " for HTTP is in use by another program:" + " stop that one, or choose another port")
                     .noneMatch(line -> line.startsWith("\tat "));
             assertThat(children(run)).noneMatch(ProcessHandle::isAlive);
