@@ -337,9 +337,7 @@ public final class RepriseClient {
             Awaitility.await("the broker to be ready")
                     .atMost(atMost)
                     .pollInterval(LOOK_EVERY)
-                    .until(() -> exchange("GET", "health/ready", BodyPublishers.noBody(), "application/json")
-                                    .statusCode()
-                            == 200);
+                    .until(this::allChecksAreUp);
         } catch (ConditionTimeoutException notReady) {
             throw new IllegalStateException(
                     "The broker isn't ready: "
@@ -347,6 +345,12 @@ public final class RepriseClient {
                                     .body(),
                     notReady);
         }
+    }
+
+    /** The status alone is 200 as soon as any VPN is served. */
+    private boolean allChecksAreUp() {
+        HttpResponse<String> ready = exchange("GET", "health/ready", BodyPublishers.noBody(), "application/json");
+        return ready.statusCode() == 200 && !ready.body().contains("\"DOWN\"");
     }
 
     /** What the broker says of its parts now, as JSON; also when one of them is down. */
