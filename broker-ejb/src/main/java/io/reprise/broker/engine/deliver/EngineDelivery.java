@@ -48,6 +48,8 @@ public final class EngineDelivery implements Delivery {
         }
     }
 
+    private static final Set<Settlement> UNRELEASED = EnumSet.of(Settlement.PRESENTED, Settlement.SETTLING);
+
     private final EngineSession session;
     private final long token;
     private final AckRef ref;
@@ -394,6 +396,9 @@ public final class EngineDelivery implements Delivery {
             return session.count(this);
         } else if (move(Settlement.SETTLING, Settlement.SETTLING_ELSE_RELEASE)) {
             session.returning(this);
+        } else if (UNRELEASED.contains(settlement())) {
+            // Its unit was rejected between the two moves above.
+            return end(forGood);
         }
         reportOutcome();
         return PendingOutcome.done();
@@ -409,6 +414,9 @@ public final class EngineDelivery implements Delivery {
         if (move(Settlement.SETTLING, Settlement.PRESENTED)) {
             session.presentedAgain(this);
         } else if (move(Settlement.SETTLING_ELSE_RELEASE, Settlement.RELEASING)) {
+            // The releasing thread may not have marked it yet, and a count returns only a message that is marked as
+            // failed.
+            session.returning(this);
             session.countSoon(this);
         }
     }
