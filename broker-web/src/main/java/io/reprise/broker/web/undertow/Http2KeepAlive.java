@@ -7,8 +7,9 @@ import io.undertow.server.HttpServerExchange;
 import io.undertow.server.protocol.http2.Http2ServerConnection;
 import java.io.IOException;
 import java.lang.reflect.Field;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.xnio.Options;
@@ -31,7 +32,7 @@ final class Http2KeepAlive implements HttpHandler {
      * The unfinished requests of each connection that has a timer. An attachment on the connection would keep the class loader of
      * an undeployed broker alive.
      */
-    private final Map<Http2Channel, Integer> requests = new ConcurrentHashMap<>();
+    private final Map<Http2Channel, Integer> requests = Collections.synchronizedMap(new HashMap<>());
 
     Http2KeepAlive(HttpHandler next) {
         this.next = next;
