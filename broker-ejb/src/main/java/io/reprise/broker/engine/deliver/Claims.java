@@ -207,7 +207,12 @@ final class Claims {
 
     /** All are void: nobody has them any more, and nothing comes back. What is settled of them later says nothing here. */
     void orphanAll() {
-        inFlight.values().forEach(claim -> claim.session.flow().gaveUp());
+        for (Claim claim : inFlight.values()) {
+            claim.session.flow().gaveUp();
+            if (claim.delivery != null) {
+                claim.delivery.markVoided();
+            }
+        }
         inFlight.clear();
         returning = 0;
     }

@@ -6,6 +6,7 @@ import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.endpoint.RedeliveryPolicy;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
@@ -65,6 +66,7 @@ public final class EngineDelivery implements Delivery {
     private volatile @Nullable Runnable onOutcome;
 
     private volatile boolean enlisted;
+    private volatile boolean voided;
 
     private volatile OptionalInt strikesAfterLoss = OptionalInt.empty();
 
@@ -345,6 +347,21 @@ public final class EngineDelivery implements Delivery {
     /** Whether its message was delivered anew since: as {@link HandOver} says. */
     public boolean isOvertaken() {
         return session.isOvertaken(this);
+    }
+
+    /** Whether a replay voided it, and its restored message was then delivered again. Takes no lock otherwise. */
+    public boolean isOvertakenAfterReplay() {
+        return voided && isOvertaken();
+    }
+
+    /** Records that the start or end of a replay took its message away. */
+    void markVoided() {
+        voided = true;
+    }
+
+    /** Returns the redelivery settings that its consumer overrides. */
+    public RedeliveryOverride redeliveryOverride() {
+        return session.flow().redeliveryOverride();
     }
 
     /** Whether its consumer is an AMQP or MQTT client. */

@@ -8,6 +8,7 @@ import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
+import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.endpoint.RedeliveryPolicy;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -154,6 +155,10 @@ public abstract class EngineFlow implements Flow, Revocable {
             policy = known;
         }
         return known.policy();
+    }
+
+    RedeliveryOverride redeliveryOverride() {
+        return request.redelivery();
     }
 
     /** What holds with a state of the endpoint's settings. */

@@ -39,12 +39,18 @@ final class BranchDecider {
     private final Acceptance acceptance;
     private final LogRoom log;
     private final RecentBranches recent;
+    private final RollbackDelays delays;
 
-    BranchDecider(VpnState state, Acceptance acceptance, LogRoom log, RecentBranches recent) {
+    BranchDecider(VpnState state, Acceptance acceptance, LogRoom log, RecentBranches recent, RollbackDelays delays) {
         this.state = state;
         this.acceptance = acceptance;
         this.log = log;
         this.recent = recent;
+        this.delays = delays;
+    }
+
+    RollbackDelays delays() {
+        return delays;
     }
 
     RecentBranches recent() {
@@ -62,7 +68,10 @@ final class BranchDecider {
             return true;
         }
         EncodedUnit work = prepare.work();
-        List<AckRef> acks = acceptance.acknowledgeable(work.acknowledgements(), draft);
+        // A cancelled replay may have given the message to another delivery, which a rollback here must not undo.
+        List<EngineDelivery> current = new ArrayList<>(work.acknowledgements());
+        current.removeIf(EngineDelivery::isOvertakenAfterReplay);
+        List<AckRef> acks = acceptance.acknowledgeable(current, draft);
         Acceptance.Plan plan = acceptance.plan(prepare, work.right(), work.messages(), acks, draft);
         List<Planned> planned = plan.accepted();
         if (planned == null) {
@@ -108,7 +117,10 @@ final class BranchDecider {
         draft.branch(decide.branch());
         draft.effect(new BranchDecided(decide.branch(), decide.isCommit()));
         branch.work().messages().forEach(draft::unreserve);
-        CommitOutcome outcome = decide.isCommit() ? commitBranch(branch, decide, draft) : rollBackBranch(branch, draft);
+        CommitOutcome outcome = decide.isCommit()
+                ? commitBranch(branch, decide, draft)
+                : rollBackBranch(decide.branch(), branch, draft);
+        delays.decided(decide.branch());
         TransactionView heuristic = decide.heuristic();
         if (heuristic != null) {
             draft.effect(new BranchResolved(heuristic));
@@ -192,7 +204,7 @@ final class BranchDecider {
                 null);
     }
 
-    private CommitOutcome rollBackBranch(BranchState branch, Draft draft) {
+    private CommitOutcome rollBackBranch(BranchId id, BranchState branch, Draft draft) {
         for (AckRef ack : branch.work().acknowledgements()) {
             EndpointState on = state.endpoint(ack.endpointId());
             if (on != null && (draft.isOn(ack) || draft.isSetAside(ack))) {
@@ -207,7 +219,8 @@ final class BranchDecider {
                 int attempts = Math.max(
                         on.attempts(ack.generation(), ack.msgId()) + (batch ? 0 : 1),
                         on.presented(ack.generation(), ack.msgId()));
-                draft.effect(new Counted(ack.endpointId(), ack.generation(), ack.msgId(), attempts));
+                long dueMillis = batch || !draft.isOn(ack) ? 0 : delays.dueMillis(id, ack, attempts, draft.nowMillis());
+                draft.effect(new Counted(ack.endpointId(), ack.generation(), ack.msgId(), attempts, dueMillis));
             }
         }
         return Outcomes.DONE;

@@ -56,8 +56,11 @@ final class PrepareOperation extends Operation {
     protected void settled(CommitOutcome how) {
         if (how instanceof CommitOutcome.Rejected) {
             work.settled(how);
-        } else if (how instanceof CommitOutcome.Stored && !uploaded) {
-            branches.recent().add(branch, bodies);
+        } else if (how instanceof CommitOutcome.Stored) {
+            branches.delays().prepared(branch, work.acknowledgements());
+            if (!uploaded) {
+                branches.recent().add(branch, bodies);
+            }
         }
     }
 

@@ -23,7 +23,8 @@ public final class Publishing {
     public Publishing(VpnCore core, VpnState state) {
         this.core = core;
         this.acceptance = new Acceptance(core, state);
-        this.branches = new BranchDecider(state, acceptance, core.log(), new RecentBranches(core));
+        this.branches =
+                new BranchDecider(state, acceptance, core.log(), new RecentBranches(core), new RollbackDelays(core));
     }
 
     /** Returns the operations that store direct messages and snapshots. */

@@ -18,6 +18,11 @@ final class Held {
     /** Whether it was doubted and sent alone. */
     boolean probe;
 
+    private boolean prepared;
+
+    /** Whether its acknowledgement has no effect, because a later delivery of the message decides. */
+    private boolean ignored;
+
     Held(Client client, Copy copy, Delivery delivery) {
         this.client = client;
         this.copy = copy;
@@ -30,17 +35,27 @@ final class Held {
     }
 
     void acknowledged() {
+        ignored |= !prepared && !copy.preparedBy.isEmpty();
         end();
-        copy.endpoint.remove(copy);
+        if (!ignored) {
+            copy.endpoint.remove(copy);
+        }
     }
 
     void prepared() {
+        prepared = true;
+        ignored = isVoid() && copy.isTaken();
         end();
-        copy.preparedBy.add(client);
+        if (!ignored) {
+            copy.preparedBy.add(client);
+        }
     }
 
     /** The prepared acknowledgement was rolled back. */
     void rolledBack() {
+        if (ignored) {
+            return;
+        }
         copy.preparedBy.remove(client);
         copy.sinceStep = copy.endpoint.ledger.step();
         if (copy.voided) {
@@ -50,7 +65,7 @@ final class Held {
             copy.endpoint.hasDoubts = true;
         } else {
             count();
-            mayCount();
+            copy.waitUntil(nowMillis() + backOffMillis());
         }
     }
 

@@ -7,11 +7,17 @@ import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.Prefetch;
+import io.reprise.broker.model.endpoint.RedeliveryOverride;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.WorkUnit;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +47,43 @@ class RedeliveryDelayTest {
         session.release(next(session));
         broker.awaitCommitter();
         session.close();
+    }
+
+    private void prepareAndRollBack(DeliverySession session) {
+        BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {1});
+        broker.vpn.prepare(branch, new WorkUnit().acknowledge(next(session))).orThrow();
+        broker.vpn.rollbackPrepared(branch).orThrow();
+    }
+
+    private void assertRedeliveredAfter(Duration delay, DeliverySession session) {
+        broker.clock.advance(delay.minusMillis(1));
+        assertThat(session.receive(NOW)).isNull();
+        broker.clock.advance(Duration.ofMillis(1));
+        assertThat(next(session).deliveryCount()).isEqualTo(2);
+    }
+
+    @Test
+    void aRollbackAfterPrepareWaitsForTheDelay() {
+        broker.publish("q", "m");
+        DeliverySession session = broker.consume("q");
+
+        prepareAndRollBack(session);
+
+        assertRedeliveredAfter(Duration.ofSeconds(1), session);
+    }
+
+    @Test
+    void aRollbackAfterPrepareUsesTheConsumersOwnDelay() {
+        broker.publish("q", "m");
+        RedeliveryOverride override = new RedeliveryOverride(
+                Optional.empty(), Optional.empty(), Optional.of(7_000L), Optional.empty(), Optional.empty());
+        DeliverySession session = broker.vpn
+                .bind(new BindRequest(EndpointKind.QUEUE, "q", "c", "", Prefetch.INHERIT, override))
+                .openSession();
+
+        prepareAndRollBack(session);
+
+        assertRedeliveredAfter(Duration.ofSeconds(7), session);
     }
 
     /** Found: it was offered at once. */

@@ -46,6 +46,9 @@ final class RedeliveryModel {
 
     /** One copy of a message, wherever it moves. */
     static final class Copy {
+        /** The limit of the consumer that prepared its acknowledgement; -1 if the queue's limit applies. */
+        int preparedLimit = -1;
+
         final String text;
         final boolean eligible;
         final long ttlMillis;
@@ -228,13 +231,10 @@ final class RedeliveryModel {
         copy.waitsUntilMillis = 0;
     }
 
-    static void rolledBack(Copy copy) {
-        counted(copy, Math.max(copy.attemptsOnDisk + 1, copy.markOnDisk), 0);
-    }
-
     /** The broker's memory is gone; what is marked counts, but for what a branch has. */
     void forgetMemory() {
         for (Copy copy : copies) {
+            copy.preparedLimit = -1;
             if (copy.isAlive() && copy.place != Place.IN_DOUBT) {
                 if (copy.markOnDisk > 0) {
                     counted(copy, copy.markOnDisk, 0);

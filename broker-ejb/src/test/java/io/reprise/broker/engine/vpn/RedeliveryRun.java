@@ -252,6 +252,7 @@ final class RedeliveryRun extends RedeliveryWorld {
         if (fate.isDone()) {
             branches.put(branch, taken.stream().map(InHand::copy).toList());
             taken.forEach(held -> held.copy().place = Place.IN_DOUBT);
+            taken.forEach(held -> held.copy().preparedLimit = held.of().ownLimit);
         } else {
             backInHands(taken);
         }
@@ -271,7 +272,7 @@ final class RedeliveryRun extends RedeliveryWorld {
                 if (commit) {
                     copy.place = Place.ACKNOWLEDGED;
                 } else {
-                    RedeliveryModel.rolledBack(copy);
+                    rolledBack(copy);
                 }
             }
         }

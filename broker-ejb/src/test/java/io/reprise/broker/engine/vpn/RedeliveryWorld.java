@@ -211,11 +211,22 @@ abstract class RedeliveryWorld implements AutoCloseable {
             copy.rejected = rejected;
             return true;
         }
+        count(copy, failures, exhausted);
+        return false;
+    }
+
+    /** Its prepared acknowledgement was rolled back. */
+    void rolledBack(Copy copy) {
+        int failures = Math.max(copy.attemptsOnDisk + 1, copy.markOnDisk);
+        int limit = copy.preparedLimit < 0 ? copy.queue.limit : copy.preparedLimit;
+        count(copy, failures, RedeliveryModel.isExhausted(limit, failures));
+    }
+
+    private void count(Copy copy, int failures, boolean exhausted) {
         long delayMillis = exhausted || !copy.queue.delays
                 ? 0
                 : Math.min(LONGEST_DELAY_MILLIS, INITIAL_DELAY_MILLIS << (failures - 1));
         RedeliveryModel.counted(copy, failures, delayMillis == 0 ? 0 : now() + delayMillis);
-        return false;
     }
 
     CommitOutcome decided() {

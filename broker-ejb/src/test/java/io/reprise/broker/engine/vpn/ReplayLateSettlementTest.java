@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import java.time.Duration;
@@ -127,6 +129,24 @@ class ReplayLateSettlementTest {
         broker.acknowledge(again);
         assertThat(broker.spooled("q")).isZero();
         assertThat(broker.figures("q").acknowledgedMsgs()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void rollingBackItsPreparedAcknowledgementLeavesTheMessageWithTheNewDelivery(boolean marking) {
+        TestVpn broker = broker(marking);
+        DeliverySession session = broker.consume("q");
+        Delivery before = next(session);
+        replayAndCancel(broker);
+        Delivery again = next(session);
+        BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {1});
+
+        broker.vpn.prepare(branch, new WorkUnit().acknowledge(before)).orThrow();
+        broker.vpn.rollbackPrepared(branch).orThrow();
+
+        assertThat(session.receive(NOW)).isNull();
+        broker.acknowledge(again);
+        assertThat(broker.spooled("q")).isZero();
     }
 
     @ParameterizedTest
