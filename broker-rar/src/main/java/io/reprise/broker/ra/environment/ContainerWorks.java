@@ -67,7 +67,7 @@ public final class ContainerWorks implements Works {
         try {
             manager.scheduleWork(new LongWork(() -> begin(task)), WorkManager.INDEFINITE, null, null);
             rejecting = false;
-        } catch (WorkException | RuntimeException e) {
+        } catch (WorkException | RuntimeException | Error e) {
             logOnce(e);
             enqueue(clock, RETRY, () -> enqueue(handOver, Duration.ZERO, () -> schedule(task)));
         }
@@ -78,7 +78,7 @@ public final class ContainerWorks implements Works {
         task.run();
     }
 
-    private void logOnce(Exception e) {
+    private void logOnce(Throwable e) {
         if (!rejecting) {
             rejecting = true;
             LOG.log(Level.WARNING, "the server's WorkManager rejected a task, retrying: " + e);
@@ -106,7 +106,7 @@ public final class ContainerWorks implements Works {
     private static void runSafely(Runnable task) {
         try {
             task.run();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.log(Level.ERROR, "a timed task of the adapter failed", e);
         }
     }
