@@ -257,10 +257,10 @@ public final class EndpointDispatch {
         }
     }
 
-    /** Returns the id of the oldest message that keeps failing, unless a delivery limit applies. */
-    public Optional<Long> failingWithoutLimit() {
+    /** Returns the id of the oldest message that keeps failing. */
+    public Optional<Long> oldestOftenFailed() {
         synchronized (monitor) {
-            return monitor.places().oldestOftenFailed().filter(msgId -> hasNoDeliveryLimit());
+            return monitor.places().oldestOftenFailed();
         }
     }
 
@@ -271,11 +271,11 @@ public final class EndpointDispatch {
         }
     }
 
-    private boolean hasNoDeliveryLimit() {
-        List<EngineFlow> flows = monitor.flows().all();
-        return flows.isEmpty()
-                ? config().settings().maxRedelivery() == 0
-                : flows.stream().anyMatch(flow -> flow.policy().maxDeliveries() == 0);
+    /** Returns the policy of each bound consumer. */
+    public List<DeliveryPolicy> policies() {
+        synchronized (monitor) {
+            return monitor.flows().all().stream().map(EngineFlow::policy).toList();
+        }
     }
 
     /** How many messages are held here. */

@@ -7,7 +7,6 @@ import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
-import io.reprise.broker.model.endpoint.RedeliveryPolicy;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -188,7 +187,7 @@ public final class EngineDelivery implements Delivery {
     }
 
     /** How often its consumer lets it be delivered, and how long it waits after a failure, as said now. */
-    public RedeliveryPolicy policy() {
+    public DeliveryPolicy policy() {
         return session.flow().policy();
     }
 
@@ -252,8 +251,9 @@ public final class EngineDelivery implements Delivery {
         return batchRole == BatchRole.MEMBER;
     }
 
-    boolean isLastAttemptOfSuspect() {
-        return outlook.suspect() && policy().isExhausted(deliveryCount);
+    /** Whether the message may have been in flight when a server crashed. */
+    public boolean isSuspect() {
+        return outlook.suspect();
     }
 
     /** How often the message was the oldest open delivery of a link whose connection was lost. */

@@ -9,7 +9,6 @@ import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
-import io.reprise.broker.model.endpoint.RedeliveryPolicy;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.FlowView;
@@ -33,7 +32,7 @@ public abstract class EngineFlow implements Flow, Revocable {
     private volatile @Nullable SelectorScan scan;
 
     private final List<EngineSession> sessions = new CopyOnWriteArrayList<>();
-    private volatile Policy policy;
+    private volatile @Nullable Policy policy;
     private volatile boolean closed;
     private volatile Optional<FlowEnd> end = Optional.empty();
     private final AtomicBoolean left = new AtomicBoolean();
@@ -49,8 +48,6 @@ public abstract class EngineFlow implements Flow, Revocable {
         this.client = client;
         this.dispatch = dispatch;
         this.request = request;
-        this.policy = new Policy(
-                dispatch.config(), request.redelivery().over(dispatch.config().settings()));
         this.scan = request.selector().isBlank() ? null : new SelectorScan(Selector.compile(request.selector()));
     }
 
@@ -146,12 +143,15 @@ public abstract class EngineFlow implements Flow, Revocable {
         return request.prefetch().over(config.settings().prefetch()).ahead(config.kind());
     }
 
-    /** How often it lets a message be delivered, and how long a failed one waits. */
-    RedeliveryPolicy policy() {
+    /** Creates the consumer's policy for this version of the endpoint's configuration. */
+    protected abstract DeliveryPolicy createPolicy(EndpointConfig config);
+
+    /** Returns the consumer's policy for the endpoint's current configuration. */
+    DeliveryPolicy policy() {
         EndpointConfig config = dispatch.config();
         Policy known = policy;
-        if (known.config() != config) {
-            known = new Policy(config, request.redelivery().over(config.settings()));
+        if (known == null || known.config() != config) {
+            known = new Policy(config, createPolicy(config));
             policy = known;
         }
         return known.policy();
@@ -162,7 +162,7 @@ public abstract class EngineFlow implements Flow, Revocable {
     }
 
     /** What holds with a state of the endpoint's settings. */
-    private record Policy(EndpointConfig config, RedeliveryPolicy policy) {}
+    private record Policy(EndpointConfig config, DeliveryPolicy policy) {}
 
     /** It is bound now, as the endpoint's flow of that number. */
     void bound(long number, Instant now) {

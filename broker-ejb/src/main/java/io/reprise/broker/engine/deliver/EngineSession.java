@@ -276,20 +276,14 @@ final class EngineSession implements DeliverySession {
         DeathReason death = death(placement, outlook);
         if (death != null) {
             if (dispatch.seizures().seizeClaimed(this, slot.msgId())) {
-                tellIfLowered(slot.msgId(), outlook, death);
+                if (death == DeathReason.REDELIVERY) {
+                    flow.policy().exhaustedWhenClaimed(slot.msgId(), outlook.attempts());
+                }
                 dispatch.context().sink().die(dispatch, List.of(slot), death);
             }
             return null;
         }
         return handOver.keyGate().admits(this, slot.msgId(), message) ? take(slot, placement, outlook, message) : null;
-    }
-
-    private void tellIfLowered(long msgId, Outlook outlook, DeathReason death) {
-        int deliveries = outlook.attempts();
-        int limit = flow.policy().maxDeliveries();
-        if (death == DeathReason.REDELIVERY && deliveries > limit) {
-            dispatch.context().sink().limitWasLowered(dispatch.config().label(), msgId, deliveries, limit);
-        }
     }
 
     /** Why the message is not to be presented any more; null if it is. */

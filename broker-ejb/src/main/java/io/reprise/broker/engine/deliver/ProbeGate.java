@@ -104,7 +104,7 @@ final class ProbeGate {
     }
 
     private static boolean needsProbe(EngineDelivery delivery) {
-        return delivery.doubted() && delivery.policy().maxDeliveries() > 0;
+        return delivery.policy().requiresProbe(delivery);
     }
 
     private long pauseEnd(EngineDelivery next, long nowMillis) {

@@ -100,8 +100,7 @@ public final class Seizures {
 
     private int highestDeliveryLimit() {
         return monitor.flows().all().stream()
-                .mapToInt(flow -> flow.policy().maxDeliveries())
-                .map(limit -> limit == 0 ? Integer.MAX_VALUE : limit)
+                .mapToInt(flow -> flow.policy().allowedDeliveries())
                 .max()
                 .orElse(0);
     }

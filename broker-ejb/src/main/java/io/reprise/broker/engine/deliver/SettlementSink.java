@@ -22,9 +22,6 @@ public interface SettlementSink {
     /** Messages seized from {@code seizedFrom} have died: they go to a dead message queue, or away, or are held. */
     PendingOutcome die(EndpointDispatch seizedFrom, List<MessageSlot> messages, DeathReason reason);
 
-    /** A message dies now since its consumer's limit was lowered below its count [spec 4.3]. */
-    void limitWasLowered(String endpoint, long msgId, int deliveries, int limit);
-
     /** A message was presented for the first time, so long after it was taken in; copies of a replay apart. */
     void delivered(long millis);
 }

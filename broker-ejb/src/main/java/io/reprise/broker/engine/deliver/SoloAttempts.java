@@ -22,7 +22,9 @@ final class SoloAttempts {
 
     /** Whether a session may keep the delivery that it has just read. If not, the other sessions are drained first. */
     boolean admits(EngineDelivery delivery, DispatchMonitor monitor) {
-        if (!delivery.isLastAttemptOfSuspect() || delivery.session().isRemote() || timedOut) {
+        if (!delivery.policy().requiresSoloAttempt(delivery)
+                || delivery.session().isRemote()
+                || timedOut) {
             return true;
         }
         boolean first = pending.isEmpty();

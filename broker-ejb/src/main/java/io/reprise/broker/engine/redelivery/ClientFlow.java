@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.redelivery;
 
+import io.reprise.broker.engine.commit.CommitListener;
+import io.reprise.broker.engine.deliver.DeliveryPolicy;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.EngineFlow;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
@@ -19,11 +21,13 @@ import java.util.Optional;
 final class ClientFlow extends EngineFlow {
     private final CallScope scope;
     private final BindRequest request;
+    private final CommitListener listener;
 
     ClientFlow(CallScope scope, EndpointDispatch dispatch, BindRequest request) {
         super(dispatch, request, scope.statistics(request.clientName()));
         this.scope = scope;
         this.request = request;
+        this.listener = scope.core().listener();
     }
 
     /** Returns the endpoint if the caller may consume from it. */
@@ -31,6 +35,11 @@ final class ClientFlow extends EngineFlow {
         EndpointConfig endpoint = scope.require(request.kind(), request.endpointName(), Permission.CONSUME);
         scope.requireSubscribe(request.topics());
         return endpoint;
+    }
+
+    @Override
+    protected DeliveryPolicy createPolicy(EndpointConfig config) {
+        return new ConsumerPolicy(config, request.redelivery(), listener);
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Counted;
 import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.model.delivery.DeathReason;
-import io.reprise.broker.model.endpoint.RedeliveryPolicy;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 
@@ -84,9 +83,8 @@ final class ReleaseOperation extends Operation {
 
     private void count(Draft draft) {
         AckRef ref = delivery.ref();
-        RedeliveryPolicy policy = delivery.policy();
         int failures = delivery.deliveryCount();
-        long delayMillis = policy.isExhausted(failures) ? 0 : policy.delayMillis(failures);
+        long delayMillis = delivery.policy().backoffMillis(failures);
         draft.effect(new Counted(
                 ref.endpointId(),
                 ref.generation(),

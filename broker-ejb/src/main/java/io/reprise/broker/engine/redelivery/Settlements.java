@@ -62,11 +62,6 @@ public final class Settlements implements SettlementSink {
     }
 
     @Override
-    public void limitWasLowered(String endpoint, long msgId, int deliveries, int limit) {
-        core.listener().limitWasLowered(endpoint, msgId, deliveries, limit);
-    }
-
-    @Override
     public void delivered(long millis) {
         core.listener().delivered(millis);
     }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.engine.redelivery.ConsumerPolicy;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
@@ -54,7 +55,7 @@ final class SpoolAlarms {
             }
             dispatch.oftenStruck().ifPresent(detail -> struck.put(endpoint.label(), detail));
             core.replays().stall(endpoint.id(), nowMillis).ifPresent(reason -> stalled.put(endpoint.label(), reason));
-            dispatch.failingWithoutLimit()
+            dispatch.oldestOftenFailed().filter(msgId -> ConsumerPolicy.isUnlimited(dispatch))
                     .ifPresent(msgId -> failing.put(
                             endpoint.label(),
                             "Message " + msgId + " has failed " + dispatch.attempts(msgId)

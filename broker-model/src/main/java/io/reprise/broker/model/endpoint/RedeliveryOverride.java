@@ -22,7 +22,12 @@ public record RedeliveryOverride(
     public static final RedeliveryOverride NONE = new RedeliveryOverride(
             Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
-    /** What holds for a consumer of an endpoint with these settings. */
+    /**
+     * Returns the values that apply to a consumer of an endpoint with these settings.
+     *
+     * @deprecated See {@link RedeliveryPolicy}.
+     */
+    @Deprecated
     public RedeliveryPolicy over(EndpointSettings settings) {
         return new RedeliveryPolicy(
                 maxRedelivery.orElse(settings.maxRedelivery()),

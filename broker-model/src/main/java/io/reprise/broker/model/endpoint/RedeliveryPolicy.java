@@ -1,14 +1,16 @@
 package io.reprise.broker.model.endpoint;
 
 /**
- * How often a message is delivered, and how long a failed one waits (spec 1.4, 4.3). Pure.
+ * The delivery limit and back-off that result from an endpoint's settings and a consumer's overrides.
  *
  * @param maxDeliveries total deliveries; 0 is no limit
  * @param delayEnabled whether a failed message waits at all
  * @param initialIntervalMillis the wait after the first failure, ms
  * @param maxIntervalMillis the longest wait, ms
  * @param multiplierPercent by how much each wait is longer than the one before, in hundredths: 200 doubles
+ * @deprecated The broker does not use this type. Read the values from {@link EndpointSettings} and {@link RedeliveryOverride}.
  */
+@Deprecated
 public record RedeliveryPolicy(
         int maxDeliveries,
         boolean delayEnabled,
