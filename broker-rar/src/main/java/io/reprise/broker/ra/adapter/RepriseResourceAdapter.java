@@ -11,7 +11,6 @@ import io.reprise.broker.ra.environment.ContainerWorks;
 import io.reprise.broker.ra.environment.EngineAccess;
 import io.reprise.broker.ra.environment.ServerNaming;
 import io.reprise.broker.ra.environment.ServerTransactions;
-import io.reprise.broker.ra.environment.ShortTasks;
 import io.reprise.broker.ra.inbound.ActivationWatch;
 import io.reprise.broker.ra.inbound.InboundDelivery;
 import io.reprise.broker.ra.inbound.RepriseActivationSpec;
@@ -57,7 +56,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
             EngineAccess engine = new EngineAccess(works, RepriseResourceAdapter::locator);
             ServerTransactions transactions = ServerTransactions.of(context.getTransactionSynchronizationRegistry());
             AdapterEnvironment environment =
-                    new AdapterEnvironment(engine, works, transactions, new ShortTasks(works), InstantSource.system());
+                    new AdapterEnvironment(engine, works, transactions, InstantSource.system());
             InboundDelivery inbound = new InboundDelivery(environment, ServerNaming::lookup);
             running = new Running(
                     works, environment, inbound, new ActivationWatch(inbound, works, ArtemisServer::snapshot));

@@ -1,11 +1,14 @@
 package io.reprise.broker.ra.environment;
 
+import io.reprise.broker.model.work.SerialExecutor;
 import java.time.InstantSource;
+import java.util.concurrent.Executor;
 
 /** What activations and connections of one adapter share. */
 public record AdapterEnvironment(
-        EngineAccess engine,
-        Works works,
-        ServerTransactions transactions,
-        ShortTasks shortTasks,
-        InstantSource clock) {}
+        EngineAccess engine, Works works, ServerTransactions transactions, Executor shortTasks, InstantSource clock) {
+    /** Short tasks share one thread of the server, so that thousands of outcomes a second are not thousands of works. */
+    public AdapterEnvironment(EngineAccess engine, Works works, ServerTransactions transactions, InstantSource clock) {
+        this(engine, works, transactions, new SerialExecutor(works::execute), clock);
+    }
+}

@@ -17,7 +17,6 @@ import io.reprise.broker.model.management.Events;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
-import io.reprise.broker.ra.environment.ShortTasks;
 import io.reprise.broker.ra.fake.ManualWorks;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedEndpoint;
@@ -53,9 +52,8 @@ class ActivationPauseTest {
                     TestTransactions.manager(), message -> deliver((TextMessage) message))
             .withoutTransaction();
     private final EngineAccess engine = new EngineAccess(works, () -> broker::spi);
-    private final InboundDelivery inbound = new InboundDelivery(
-            new AdapterEnvironment(engine, works, TestTransactions.server(), new ShortTasks(works), () -> NOW),
-            name -> {
+    private final InboundDelivery inbound =
+            new InboundDelivery(new AdapterEnvironment(engine, works, TestTransactions.server(), () -> NOW), name -> {
                 throw new NameNotFoundException(name);
             });
     private final RepriseActivationSpec spec = new RepriseActivationSpec();
@@ -363,8 +361,7 @@ class ActivationPauseTest {
     void activationsOfTwoAdaptersWithOneNameAreToldApart() throws Exception {
         vpn.createQueue("q");
         InboundDelivery other = new InboundDelivery(
-                new AdapterEnvironment(engine, works, TestTransactions.server(), new ShortTasks(works), () -> NOW),
-                name -> {
+                new AdapterEnvironment(engine, works, TestTransactions.server(), () -> NOW), name -> {
                     throw new NameNotFoundException(name);
                 });
 

@@ -12,7 +12,6 @@ import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
-import io.reprise.broker.ra.environment.ShortTasks;
 import io.reprise.broker.ra.fake.ManualWorks;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedEndpoint;
@@ -53,8 +52,7 @@ class ActivationReplayTest {
     private final EngineAccess engine = new EngineAccess(works, () -> broker::spi);
     private Instant now = Instant.parse("2026-11-30T10:00:00Z");
     private final InboundDelivery inbound = new InboundDelivery(
-            new AdapterEnvironment(engine, works, TestTransactions.server(), new ShortTasks(works), () -> now),
-            this::lookup);
+            new AdapterEnvironment(engine, works, TestTransactions.server(), () -> now), this::lookup);
     private final RepriseActivationSpec spec = new RepriseActivationSpec();
 
     private Object lookup(String name) throws NameNotFoundException {

@@ -15,7 +15,6 @@ import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
-import io.reprise.broker.ra.environment.ShortTasks;
 import io.reprise.broker.ra.fake.ManualWorks;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedEndpoint;
@@ -47,9 +46,7 @@ class ActivationTopicTest {
             new TestContainer(TestTransactions.manager(), message -> deliver((TextMessage) message));
     private final EngineAccess engine = new EngineAccess(works, () -> broker::spi);
     private final InboundDelivery inbound = new InboundDelivery(
-            new AdapterEnvironment(
-                    engine, works, TestTransactions.server(), new ShortTasks(works), InstantSource.system()),
-            name -> {
+            new AdapterEnvironment(engine, works, TestTransactions.server(), InstantSource.system()), name -> {
                 throw new NameNotFoundException(name);
             });
     private final RepriseActivationSpec spec = new RepriseActivationSpec();

@@ -8,7 +8,6 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
-import io.reprise.broker.ra.environment.ShortTasks;
 import io.reprise.broker.ra.fake.ForeignResource;
 import io.reprise.broker.ra.fake.ManualWorks;
 import io.reprise.broker.ra.fake.ObservedBroker;
@@ -49,9 +48,8 @@ class BatchDeliveryTest {
     private final RepriseActivationSpec spec = new RepriseActivationSpec();
     private final EngineAccess engine = new EngineAccess(works, () -> broker::spi);
     private Instant now = Instant.EPOCH;
-    private final InboundDelivery inbound = new InboundDelivery(
-            new AdapterEnvironment(engine, works, TestTransactions.server(), new ShortTasks(works), () -> now),
-            name -> {
+    private final InboundDelivery inbound =
+            new InboundDelivery(new AdapterEnvironment(engine, works, TestTransactions.server(), () -> now), name -> {
                 throw new NameNotFoundException(name);
             });
 

@@ -8,7 +8,6 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
-import io.reprise.broker.ra.environment.ShortTasks;
 import io.reprise.broker.ra.environment.Works;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
@@ -66,8 +65,7 @@ class BeanClusterTest {
         nodes.closedLater(works.pool()::shutdown);
         EngineAccess engine = new EngineAccess(works, () -> nodes.node(1)::broker);
         InboundDelivery inbound = new InboundDelivery(
-                new AdapterEnvironment(
-                        engine, works, TestTransactions.server(), new ShortTasks(works), InstantSource.system()),
+                new AdapterEnvironment(engine, works, TestTransactions.server(), InstantSource.system()),
                 RepriseQueue::new);
         nodes.closedLater(inbound::stopAll);
         RepriseActivationSpec spec = new RepriseActivationSpec();

@@ -16,7 +16,6 @@ import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
-import io.reprise.broker.ra.environment.ShortTasks;
 import io.reprise.broker.ra.fake.ManualWorks;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedVpn;
@@ -55,9 +54,7 @@ class BeanSettingsTest {
     private final EngineAccess engine = new EngineAccess(works, () -> broker::spi);
     private final Map<String, Object> jndi = new HashMap<>();
     private final InboundDelivery inbound = new InboundDelivery(
-            new AdapterEnvironment(
-                    engine, works, TestTransactions.server(), new ShortTasks(works), InstantSource.system()),
-            this::lookup);
+            new AdapterEnvironment(engine, works, TestTransactions.server(), InstantSource.system()), this::lookup);
     private final TestContainer bean = new TestContainer(TestTransactions.manager(), message -> {});
 
     @BeforeEach

@@ -9,7 +9,6 @@ import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
-import io.reprise.broker.ra.environment.ShortTasks;
 import io.reprise.broker.ra.environment.Works;
 import io.reprise.broker.ra.fake.ManualWorks;
 import io.reprise.broker.ra.fake.ObservedBroker;
@@ -57,9 +56,7 @@ class InboundDeliveryTest {
         return found::spi;
     });
     private final InboundDelivery inbound = new InboundDelivery(
-            new AdapterEnvironment(
-                    engine, works, TestTransactions.server(), new ShortTasks(works), InstantSource.system()),
-            this::lookup);
+            new AdapterEnvironment(engine, works, TestTransactions.server(), InstantSource.system()), this::lookup);
 
     private final Map<String, Object> bound = new HashMap<>();
 
@@ -143,8 +140,8 @@ class InboundDeliveryTest {
                 return works.waiting();
             }
         };
-        AdapterEnvironment environment = new AdapterEnvironment(
-                engine, recording, TestTransactions.server(), new ShortTasks(works), InstantSource.system());
+        AdapterEnvironment environment =
+                new AdapterEnvironment(engine, recording, TestTransactions.server(), InstantSource.system());
         engine.open();
         works.runAll();
         new InboundDelivery(environment, this::lookup).activate(bean, spec("q"));

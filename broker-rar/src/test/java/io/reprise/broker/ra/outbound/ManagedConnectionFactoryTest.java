@@ -8,7 +8,6 @@ import io.reprise.broker.ra.adapter.RepriseResourceAdapter;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
 import io.reprise.broker.ra.environment.Login;
-import io.reprise.broker.ra.environment.ShortTasks;
 import io.reprise.broker.ra.fake.ManualWorks;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.TestTransactions;
@@ -42,8 +41,7 @@ class ManagedConnectionFactoryTest {
         factory.setResourceAdapter(new RepriseResourceAdapter() {
             @Override
             public AdapterEnvironment environment() {
-                return new AdapterEnvironment(
-                        engine, works, TestTransactions.server(), new ShortTasks(works), InstantSource.system());
+                return new AdapterEnvironment(engine, works, TestTransactions.server(), InstantSource.system());
             }
         });
     }
