@@ -8,6 +8,7 @@ import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.engine.traffic.Meter;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.replay.ReplayFailure;
 import java.util.EnumMap;
@@ -23,10 +24,8 @@ public final class CommitCounters {
     final LongAdder unrouted = new LongAdder();
     final LongAdder commits = new LongAdder();
     final LongAdder lost = new LongAdder();
-    public final LastMinute logged = new LastMinute();
-    public final LastMinute loggedBytes = new LastMinute();
-    public final LastMinute trimmed = new LastMinute();
-    public final LastMinute trimmedBytes = new LastMinute();
+    public final Meter logged = new Meter();
+    public final Meter trimmed = new Meter();
     final LongAdder overQuota = new LongAdder();
     public final LongAdder voidAcks = new LongAdder();
     public final LongAdder promoted = new LongAdder();
@@ -63,14 +62,12 @@ public final class CommitCounters {
             }
         }
         unrouted.add(unroutedHere);
-        logged.add(head.lastTimeMillis(), loggedHere);
-        loggedBytes.add(head.lastTimeMillis(), bytesHere);
+        logged.add(head.lastTimeMillis(), loggedHere, bytesHere);
     }
 
     /** Messages have left the replay log. */
     void trimmed(long messages, long bytes, long timeMillis) {
-        trimmed.add(timeMillis, messages);
-        trimmedBytes.add(timeMillis, bytes);
+        trimmed.add(timeMillis, messages, bytes);
     }
 
     private void replayed(Effect effect) {

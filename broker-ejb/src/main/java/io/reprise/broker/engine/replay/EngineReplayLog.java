@@ -67,15 +67,15 @@ final class EngineReplayLog implements ReplayLog {
                 figures.newestMsgId(),
                 figures.newestTimeMillis(),
                 work.config().createdMillis(),
-                counters.logged.total(),
-                counters.trimmed.total(),
+                counters.logged.total().events(),
+                counters.trimmed.total().events(),
                 counters.overQuota(),
-                counters.logged.count(nowMillis),
-                counters.trimmed.count(nowMillis),
-                counters.loggedBytes.total(),
-                counters.trimmedBytes.total(),
-                counters.loggedBytes.count(nowMillis),
-                counters.trimmedBytes.count(nowMillis));
+                counters.logged.recent(nowMillis).events(),
+                counters.trimmed.recent(nowMillis).events(),
+                counters.logged.total().bytes(),
+                counters.trimmed.total().bytes(),
+                counters.logged.recent(nowMillis).bytes(),
+                counters.trimmed.recent(nowMillis).bytes());
     }
 
     @Override

@@ -46,10 +46,18 @@ public final class Meter {
     }
 
     public void add(long nowMillis, long sizeBytes) {
+        add(nowMillis, 1, sizeBytes);
+    }
+
+    /** Adds several events with their total size. */
+    public void add(long nowMillis, long count, long sizeBytes) {
+        if (count == 0 && sizeBytes == 0) {
+            return;
+        }
         if (nowMillis / 1_000 != second) {
             advanceTo(nowMillis / 1_000);
         }
-        events.increment();
+        events.add(count);
         bytes.add(sizeBytes);
     }
 
@@ -61,6 +69,12 @@ public final class Meter {
         Amount last = marks[slot(second)];
         return new Reading(
                 total(), last.minus(marks[slot(second - 1)]), last.minus(marks[slot(second - WINDOW_SECONDS)]));
+    }
+
+    /** Returns the amount in the current, incomplete second and the 59 before it. */
+    public synchronized Amount recent(long nowMillis) {
+        long first = Math.max(nowMillis / 1_000, second) - WINDOW_SECONDS + 1;
+        return first > second ? Amount.NONE : total().minus(marks[slot(first)]);
     }
 
     /** A reading without rates. */

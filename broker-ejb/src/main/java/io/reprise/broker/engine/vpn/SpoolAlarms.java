@@ -1,10 +1,10 @@
 package io.reprise.broker.engine.vpn;
 
-import io.reprise.broker.engine.redelivery.ConsumerPolicy;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
+import io.reprise.broker.engine.redelivery.ConsumerPolicy;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.AlarmCode;
@@ -55,7 +55,8 @@ final class SpoolAlarms {
             }
             dispatch.oftenStruck().ifPresent(detail -> struck.put(endpoint.label(), detail));
             core.replays().stall(endpoint.id(), nowMillis).ifPresent(reason -> stalled.put(endpoint.label(), reason));
-            dispatch.oldestOftenFailed().filter(msgId -> ConsumerPolicy.isUnlimited(dispatch))
+            dispatch.oldestOftenFailed()
+                    .filter(msgId -> ConsumerPolicy.isUnlimited(dispatch))
                     .ifPresent(msgId -> failing.put(
                             endpoint.label(),
                             "Message " + msgId + " has failed " + dispatch.attempts(msgId)
@@ -125,7 +126,7 @@ final class SpoolAlarms {
         long usedBytes =
                 core.figures().replayLog().usageBytes() + core.figures().reservedLogBytes();
         boolean before = alarms.holds(AlarmCode.REPLAY_LOG_FILLING, life.vpn(), log.name());
-        boolean isTrimmed = life.counters().trimmed.count(clock.millis()) > 0;
+        boolean isTrimmed = life.counters().trimmed.recent(clock.millis()).events() > 0;
         return REPLAY_LOG.isOver(usedBytes, quotaBytes, before || isTrimmed)
                 ? Map.of(log.name(), QuotaLine.used(usedBytes, quotaBytes))
                 : Map.of();

@@ -33,6 +33,39 @@ class MeterTest {
     }
 
     @Test
+    void recentAmountIsZeroBeforeTheFirstEvent() {
+        assertThat(meter.recent(1_700_000_000_000L)).isEqualTo(Meter.Amount.NONE);
+    }
+
+    @Test
+    void recentAmountIncludesTheCurrentSecondAndExpiresSecondBySecond() {
+        meter.add(1_000_000, 3, 30);
+        meter.add(1_000_999, 4, 40);
+        meter.add(1_001_000, 5, 50);
+
+        assertThat(meter.recent(1_001_000)).isEqualTo(new Meter.Amount(12, 120));
+        assertThat(meter.recent(1_059_999).events()).isEqualTo(12);
+        assertThat(meter.recent(1_060_000).events()).isEqualTo(5);
+        assertThat(meter.recent(1_061_000).events()).isZero();
+    }
+
+    @Test
+    void recentAmountExcludesTheSameSecondOfThePreviousMinute() {
+        meter.add(1_000_000, 3, 0);
+        meter.add(1_060_000, 1, 0);
+
+        assertThat(meter.recent(1_060_000).events()).isEqualTo(1);
+    }
+
+    @Test
+    void recentAmountIncludesEventsAheadOfTheClock() {
+        meter.add(1_000_000, 3, 0);
+
+        assertThat(meter.recent(990_000).events()).isEqualTo(3);
+        assertThat(meter.recent(1_000).events()).isEqualTo(3);
+    }
+
+    @Test
     void keepsMeasuringAfterTheClockIsSetBack() {
         meter.add(3_600_000, 1);
         meter.add(1_000, 5);
