@@ -2,6 +2,7 @@ package io.reprise.broker.engine.configuration;
 
 import io.reprise.broker.model.memory.MemoryBudget;
 import java.time.Duration;
+import java.util.concurrent.Executor;
 
 /**
  * An engine's measures.
@@ -60,8 +61,8 @@ public record EngineSettings(
     }
 
     /** Returns a budget in which the configured cache and intake of one VPN fit, unless the budget is configured too. */
-    public MemoryBudget newMemoryBudget() {
-        MemoryBudget budget = new MemoryBudget(memoryBytes);
+    public MemoryBudget newMemoryBudget(Executor later) {
+        MemoryBudget budget = new MemoryBudget(memoryBytes, later);
         budget.allowFor(cacheBytes);
         if (intakeKib > EngineKeys.INTAKE_SIZE.defaultValue()) {
             budget.allowFor(intakeKib * 1024L);

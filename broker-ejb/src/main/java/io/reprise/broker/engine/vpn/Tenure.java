@@ -152,6 +152,9 @@ final class Tenure implements VpnEpoch {
             Semaphore standbyLook,
             MemoryBudget memory,
             ThreadFailures failures) {
+        /** How often readers that wait for memory are checked. */
+        private static final long MEMORY_RETRY_MILLIS = 10;
+
         EngineParts(EngineThreads threads, EngineSettings settings, InstantSource clock, FeatureHost features) {
             this(
                     threads,
@@ -159,7 +162,7 @@ final class Tenure implements VpnEpoch {
                     clock,
                     features,
                     new Semaphore(1),
-                    settings.newMemoryBudget(),
+                    settings.newMemoryBudget(task -> threads.timer().after(MEMORY_RETRY_MILLIS, task)),
                     new ThreadFailures());
         }
     }

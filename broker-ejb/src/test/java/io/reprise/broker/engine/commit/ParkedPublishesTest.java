@@ -34,7 +34,7 @@ class ParkedPublishesTest {
             64,
             new PresentedMarks(Duration.ZERO, Duration.ofSeconds(1)),
             new OperationTimeouts((delay, task) -> {}),
-            new MemoryBudget(0));
+            new MemoryBudget(0, task -> {}));
     private final List<Long> told = new ArrayList<>();
     private final CommitListener listener = new CommitListener() {
         @Override

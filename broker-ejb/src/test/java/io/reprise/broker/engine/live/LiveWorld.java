@@ -57,7 +57,7 @@ final class LiveWorld implements LiveStore {
     final HandRun executor = new HandRun();
     final InMemoryVpnStore store = InMemoryVpnStore.create("v", clock);
     final VpnState state = new VpnState();
-    final MemoryBudget memory = new MemoryBudget(0);
+    final MemoryBudget memory = new MemoryBudget(0, task -> {});
     final List<Error> errors = new CopyOnWriteArrayList<>();
     final MessageReader reader = new MessageReader(store, state.entries(), 0);
     final List<Message> promoted = new CopyOnWriteArrayList<>();

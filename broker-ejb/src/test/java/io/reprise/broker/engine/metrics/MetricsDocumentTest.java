@@ -45,7 +45,7 @@ class MetricsDocumentTest {
                 "default",
                 new EndpointSeries(List.of(new EndpointSeries.Sample(EndpointKind.QUEUE, "q", 0, 0, 0, 0, 0)), 0)));
         metrics.storageFrom(each -> each.accept("default", new StorageFigures(0, 0, 0)));
-        metrics.memoryFrom(new MemoryBudget(0), new ThreadFailures());
+        metrics.memoryFrom(new MemoryBudget(0, task -> {}), new ThreadFailures());
         metrics.databaseHistory(() -> 7);
         metrics.clusterFrom(List::of);
         metrics.listenersFrom(new WireRegistry());

@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -57,15 +56,14 @@ public final class MemoryBudget {
         }
     }
 
-    /** @param configuredBytes 0 for a quarter of the heap */
-    public MemoryBudget(long configuredBytes) {
-        this(
-                configuredBytes,
-                System::nanoTime,
-                CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS, Runnable::run));
+    /**
+     * @param configuredBytes 0 for a quarter of the heap
+     * @param later runs a task on one of the broker's threads after a short delay
+     */
+    public MemoryBudget(long configuredBytes, Executor later) {
+        this(configuredBytes, System::nanoTime, later);
     }
 
-    /** @param later runs a task after a short delay */
     MemoryBudget(long configuredBytes, LongSupplier nanoTime, Executor later) {
         this.configured = configuredBytes > 0;
         this.limitBytes = new AtomicLong(
@@ -79,7 +77,9 @@ public final class MemoryBudget {
 
     /** Returns a broker's budget. */
     public static MemoryBudget of(Broker broker) {
-        return broker.shared(MemoryBudget.class, () -> new MemoryBudget(0));
+        return broker.shared(MemoryBudget.class, () -> {
+            throw new IllegalStateException("The broker has no memory budget");
+        });
     }
 
     /** Opens an account, which the holder must close. */

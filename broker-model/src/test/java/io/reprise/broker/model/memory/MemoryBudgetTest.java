@@ -173,7 +173,7 @@ class MemoryBudgetTest {
 
     @Test
     void onlyADefaultLimitGrowsForOtherSettings() {
-        MemoryBudget derived = new MemoryBudget(0);
+        MemoryBudget derived = new MemoryBudget(0, task -> {});
         long heapBytes = Runtime.getRuntime().maxMemory();
         assertThat(derived.limitBytes()).isEqualTo(heapBytes / 4);
 

@@ -74,8 +74,8 @@ class LinksTest {
         ClusterEngine withoutVpns = (ClusterEngine) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {ClusterEngine.class}, (proxy, method, arguments) -> null);
         InMemoryNetwork.Port port = network.port(node);
-        Links links =
-                new Links(port, withoutVpns, workers, new MemoryBudget(0), vpn -> List.of(new Service()), () -> {});
+        Links links = new Links(
+                port, withoutVpns, workers, new MemoryBudget(0, task -> {}), vpn -> List.of(new Service()), () -> {});
         links.start(new NodeIdentity(node, transactionNodeId, database));
         ports.add(port);
         ports.forEach(InMemoryNetwork.Port::awaitDelivered);
