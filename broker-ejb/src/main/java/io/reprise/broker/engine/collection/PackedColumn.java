@@ -6,36 +6,59 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * A short list of numbers, stored as offsets from a base in as few bytes as their range needs. Equal numbers need no bytes.
- * Zero has its own code, so an unset value does not widen a column of timestamps.
+ * A short list of numbers, stored as offsets from a base in as little space as their range needs. Equal numbers need no bytes.
+ * Zero has its own code, so an unset value does not widen a column of timestamps. Not thread-safe.
+ *
+ * <p>A column of {@link PackedTable} uses whole bytes, so that values can be shifted. A column of {@link #zeros fixed size} can also
+ * use 1, 2 or 4 bits.
  */
-final class PackedColumn {
+public final class PackedColumn {
     private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final byte[] NO_BYTES = {};
 
+    private final boolean fixedSize;
     private byte[] bytes = NO_BYTES;
     private long base;
-    private int widthBytes;
+    private byte widthBits;
     private int size;
 
     PackedColumn(long... values) {
+        fixedSize = false;
         pack(values);
+    }
+
+    private PackedColumn(int size, boolean fixedSize) {
+        this.size = size;
+        this.fixedSize = fixedSize;
+    }
+
+    /** Returns a column of fixed size, filled with zeros. */
+    public static PackedColumn zeros(int size) {
+        return new PackedColumn(size, true);
     }
 
     int size() {
         return size;
     }
 
-    long get(int index) {
-        if (widthBytes == 0) {
+    public long get(int index) {
+        if (widthBits == 0) {
             return base;
         }
-        long code = (long) WORD.get(bytes, index * widthBytes) & mask();
+        int bit = index * widthBits;
+        long code = ((long) WORD.get(bytes, bit >>> 3) >>> (bit & 7)) & mask();
         return code == 0 ? 0 : base + code;
     }
 
-    void set(int index, long value) {
+    public int getInt(int index) {
+        return (int) get(index);
+    }
+
+    public void set(int index, long value) {
         if (fits(value)) {
+            write(index, value);
+        } else if (fixedSize) {
+            widenFor(value);
             write(index, value);
         } else {
             long[] values = toArray(0, size);
@@ -46,7 +69,8 @@ final class PackedColumn {
 
     void insert(int index, long value) {
         size++;
-        if (widthBytes > 0) {
+        if (widthBits > 0) {
+            int widthBytes = widthBits / Byte.SIZE;
             if (bytesFor(size) > bytes.length) {
                 resize();
             }
@@ -58,7 +82,8 @@ final class PackedColumn {
 
     void remove(int index) {
         size--;
-        if (widthBytes > 0) {
+        if (widthBits > 0) {
+            int widthBytes = widthBits / Byte.SIZE;
             System.arraycopy(bytes, (index + 1) * widthBytes, bytes, index * widthBytes, (size - index) * widthBytes);
             if (bytesFor(size + size / 4 + 16) < bytes.length) {
                 resize();
@@ -86,23 +111,45 @@ final class PackedColumn {
     }
 
     private boolean fits(long value) {
-        if (widthBytes == 0) {
+        if (widthBits == 0) {
             return value == base;
         }
         return value == 0 || Long.compareUnsigned(value - base - 1, mask()) < 0;
     }
 
     private void write(int index, long value) {
-        if (widthBytes > 0) {
-            long following = (long) WORD.get(bytes, index * widthBytes) & ~mask();
-            WORD.set(bytes, index * widthBytes, following | (value == 0 ? 0 : value - base));
+        if (widthBits > 0) {
+            int bit = index * widthBits;
+            long neighbours = (long) WORD.get(bytes, bit >>> 3) & ~(mask() << (bit & 7));
+            WORD.set(bytes, bit >>> 3, neighbours | ((value == 0 ? 0 : value - base) << (bit & 7)));
         }
+    }
+
+    /** Always takes a greater width, so that a counter that keeps leaving the range causes only a few copies. */
+    private void widenFor(long value) {
+        long min = value;
+        long max = value;
+        for (int i = 0; i < size; i++) {
+            if (get(i) != 0) {
+                min = Math.min(min, get(i));
+                max = Math.max(max, get(i));
+            }
+        }
+        PackedColumn wider = zeros(size);
+        wider.chooseEncoding(min, max, widthBits + 1);
+        wider.bytes = new byte[wider.bytesFor(size)];
+        for (int i = 0; i < size; i++) {
+            wider.write(i, get(i));
+        }
+        bytes = wider.bytes;
+        base = wider.base;
+        widthBits = wider.widthBits;
     }
 
     private void pack(long[] values) {
         chooseEncoding(values);
         size = values.length;
-        bytes = widthBytes == 0 ? NO_BYTES : new byte[bytesFor(size)];
+        bytes = widthBits == 0 ? NO_BYTES : new byte[bytesFor(size)];
         for (int i = 0; i < size; i++) {
             write(i, values[i]);
         }
@@ -120,18 +167,23 @@ final class PackedColumn {
             }
         }
         if (equal) {
-            widthBytes = 0;
+            widthBits = 0;
             base = values[0];
             return;
         }
+        chooseEncoding(min, max, Byte.SIZE);
+    }
+
+    private void chooseEncoding(long min, long max, int leastBits) {
         long codes = max - min + 1;
-        widthBytes = codes <= 0 ? Long.BYTES : Long.BYTES - Long.numberOfLeadingZeros(codes) / Byte.SIZE;
+        int bits = Math.max(leastBits, codes <= 0 ? Long.SIZE : Long.SIZE - Long.numberOfLeadingZeros(codes));
+        widthBits = (byte) (bits < Byte.SIZE ? Integer.highestOneBit(2 * bits - 1) : (bits + 7) & ~7);
         // Spare codes on both sides let most later values fit without repacking.
-        base = widthBytes == Long.BYTES ? 0 : min - 1 - (mask() - codes) / 2;
+        base = widthBits == Long.SIZE ? 0 : min - 1 - (mask() - codes) / 2;
     }
 
     private long mask() {
-        return -1L >>> (Long.SIZE - widthBytes * Byte.SIZE);
+        return -1L >>> (Long.SIZE - widthBits);
     }
 
     private void resize() {
@@ -140,6 +192,6 @@ final class PackedColumn {
 
     /** Includes padding, because the last value is also accessed as a whole word. */
     private int bytesFor(int values) {
-        return (values - 1) * widthBytes + Long.BYTES;
+        return (values - 1) * widthBits / Byte.SIZE + Long.BYTES;
     }
 }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.state;
 
+import io.reprise.broker.engine.collection.PackedColumn;
 import io.reprise.broker.engine.log.CommitBlock;
 import org.jspecify.annotations.Nullable;
 
@@ -24,12 +25,12 @@ final class IndexBlock {
     static final int PER_REFERENCE = 1 << 6;
 
     final long firstCommitNo;
-    private final PackedLongs idOffsets = new PackedLongs(ENTRIES);
+    private final PackedColumn idOffsets = PackedColumn.zeros(ENTRIES);
     private long baseMsgId;
 
-    final PackedLongs messages = new PackedLongs(ENTRIES);
-    final PackedLongs bodyBytes = new PackedLongs(ENTRIES);
-    final PackedLongs references = new PackedLongs(ENTRIES);
+    final PackedColumn messages = PackedColumn.zeros(ENTRIES);
+    final PackedColumn bodyBytes = PackedColumn.zeros(ENTRIES);
+    final PackedColumn references = PackedColumn.zeros(ENTRIES);
 
     final UsageColumns usage = new UsageColumns();
     final byte[] flags = new byte[ENTRIES];

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.state;
 
+import io.reprise.broker.engine.collection.PackedColumn;
+
 /**
  * What the entries of a block put into the replay log: some 16 bytes an entry, for blocks that have any. Not thread-safe: {@link
  * EntryIndex} guards it.
@@ -7,8 +9,8 @@ package io.reprise.broker.engine.state;
 final class LoggedColumns {
     private final int[] messages = new int[IndexBlock.ENTRIES];
     private final int[] firstOffset = new int[IndexBlock.ENTRIES];
-    private final CompactLongs sizeBytes = new CompactLongs(IndexBlock.ENTRIES);
-    private final CompactLongs timeMillis = new CompactLongs(IndexBlock.ENTRIES);
+    private final PackedColumn sizeBytes = PackedColumn.zeros(IndexBlock.ENTRIES);
+    private final PackedColumn timeMillis = PackedColumn.zeros(IndexBlock.ENTRIES);
     /** The first slot of which the log still holds something. */
     private int first = IndexBlock.ENTRIES;
 
@@ -39,7 +41,7 @@ final class LoggedColumns {
     }
 
     long sizeBytes(int slot) {
-        return messages[slot] == 0 ? 0 : sizeBytes.get(slot);
+        return sizeBytes.get(slot);
     }
 
     long timeMillis(int slot) {

@@ -1,19 +1,20 @@
 package io.reprise.broker.engine.state;
 
+import io.reprise.broker.engine.collection.PackedColumn;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 
 /** The last {@link EntryUsage} of each entry of a block. Most values are zero and take no memory. Guarded by {@link EntryIndex}. */
 final class UsageColumns {
     /** The head and the uploads. */
-    final PackedLongs otherBytes = new PackedLongs(IndexBlock.ENTRIES);
+    final PackedColumn otherBytes = PackedColumn.zeros(IndexBlock.ENTRIES);
 
-    final PackedLongs wasteBytes = new PackedLongs(IndexBlock.ENTRIES);
-    final PackedLongs deadMessages = new PackedLongs(IndexBlock.ENTRIES);
-    final PackedLongs tolerance = new PackedLongs(IndexBlock.ENTRIES);
+    final PackedColumn wasteBytes = PackedColumn.zeros(IndexBlock.ENTRIES);
+    final PackedColumn deadMessages = PackedColumn.zeros(IndexBlock.ENTRIES);
+    final PackedColumn tolerance = PackedColumn.zeros(IndexBlock.ENTRIES);
 
     /** References released since the measurement. Not stored: recovery derives it from the backlogs. */
-    final PackedLongs releases = new PackedLongs(IndexBlock.ENTRIES);
+    final PackedColumn releases = PackedColumn.zeros(IndexBlock.ENTRIES);
 
     /** @param ids how many message ids the entry gave */
     void set(int slot, int ids, EntryUsage usage) {

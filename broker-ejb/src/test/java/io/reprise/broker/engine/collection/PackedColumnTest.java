@@ -1,4 +1,4 @@
-package io.reprise.broker.engine.state;
+package io.reprise.broker.engine.collection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,12 +7,26 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class PackedLongsTest {
+class PackedColumnTest {
+    @Test
+    void keepsZerosAndNeighboursWhileOneValueCountsThroughZero() {
+        for (long start : new long[] {300, 1_700_000_000_000L, Long.MIN_VALUE + 300}) {
+            PackedColumn column = PackedColumn.zeros(3);
+            column.set(0, start);
+            for (long value = start; value != start - 600; value--) {
+                column.set(1, value);
+
+                assertThat(new long[] {column.get(0), column.get(1), column.get(2)})
+                        .containsExactly(start, value, 0);
+            }
+        }
+    }
+
     @Test
     void keepsItsValuesAtEveryWidth() {
         Random random = new Random(Seeds.seed());
         long[] expected = new long[100];
-        PackedLongs packed = new PackedLongs(expected.length);
+        PackedColumn packed = PackedColumn.zeros(expected.length);
 
         for (int bits = 0; bits <= Long.SIZE; bits++) {
             for (int i = 0; i < 50; i++) {
