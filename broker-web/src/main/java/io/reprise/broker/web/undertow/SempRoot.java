@@ -1,9 +1,7 @@
 package io.reprise.broker.web.undertow;
 
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.web.broker.ServerServices;
 import io.reprise.broker.web.settings.WebSettings;
-import io.undertow.server.HttpHandler;
 import io.undertow.servlet.spec.ServletContextImpl;
 import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
@@ -11,28 +9,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Registers {@link SempRootHandler} with WildFly's default host while the web module is deployed. Only that path is taken, so an application
- * can still have the root context. The host's class is in a private module, hence the reflection. Named in {@code web.xml}.
+ * can still have the root context. Named in {@code web.xml}.
  */
 public final class SempRoot implements ServletContextListener {
     private static final System.Logger LOG = SafeLogger.of(SempRoot.class);
-    static final String DEFAULT_HOST = "org.wildfly.undertow.default-server.default-host";
 
-    private @Nullable Object host;
+    private @Nullable UndertowHost host;
 
     @Override
     public void contextInitialized(ServletContextEvent event) {
         if (!WebSettings.sempAtRoot(System.getProperties())) {
             return;
         }
-        Object found = ServerServices.find(DEFAULT_HOST);
+        UndertowHost found = UndertowHost.find();
         if (found == null || !(event.getServletContext() instanceof ServletContextImpl context)) {
             LOG.log(System.Logger.Level.WARNING, "Cannot serve " + SempRootHandler.PATH + ": found no default host");
             return;
         }
         try {
-            found.getClass()
-                    .getMethod("registerHandler", String.class, HttpHandler.class)
-                    .invoke(found, SempRootHandler.PATH, new SempRootHandler(context.getDeployment()));
+            found.registerHandler(SempRootHandler.PATH, new SempRootHandler(context.getDeployment()));
             host = found;
         } catch (ReflectiveOperationException unsupported) {
             LOG.log(System.Logger.Level.WARNING, "Cannot serve " + SempRootHandler.PATH, unsupported);
@@ -43,7 +38,7 @@ public final class SempRoot implements ServletContextListener {
     public void contextDestroyed(ServletContextEvent event) {
         try {
             if (host != null) {
-                host.getClass().getMethod("unregisterHandler", String.class).invoke(host, SempRootHandler.PATH);
+                host.unregisterHandler(SempRootHandler.PATH);
             }
         } catch (ReflectiveOperationException unsupported) {
             LOG.log(System.Logger.Level.WARNING, "Cannot release " + SempRootHandler.PATH, unsupported);

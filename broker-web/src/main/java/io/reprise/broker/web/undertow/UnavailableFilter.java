@@ -2,7 +2,6 @@ package io.reprise.broker.web.undertow;
 
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.web.broker.ServerServices;
 import io.reprise.broker.web.error.ErrorAnswers;
 import io.reprise.broker.web.settings.WebSettings;
 import io.undertow.server.DefaultResponseListener;
@@ -15,7 +14,6 @@ import io.undertow.util.Headers;
 import io.undertow.util.StatusCodes;
 import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
-import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -39,7 +37,7 @@ public final class UnavailableFilter implements ServletContextListener {
 
     @Override
     public void contextInitialized(ServletContextEvent event) {
-        Object host = ServerServices.find(SempRoot.DEFAULT_HOST);
+        UndertowHost host = UndertowHost.find();
         if (host == null || !(event.getServletContext() instanceof ServletContextImpl context)) {
             return;
         }
@@ -47,7 +45,7 @@ public final class UnavailableFilter implements ServletContextListener {
             // No class of the deployment can be loaded once it has stopped.
             Stream.of(true, false).forEach(semp -> body(semp, "GET", "/"));
             Registration added = new Registration(host, context.getDeployment());
-            added.add();
+            host.addFilter(added.filter);
             registration = added;
         } catch (ReflectiveOperationException unsupported) {
             LOG.log(System.Logger.Level.WARNING, "Cannot answer requests with 503 while the broker stops", unsupported);
@@ -74,26 +72,25 @@ public final class UnavailableFilter implements ServletContextListener {
         return ErrorAnswers.body(semp, ErrorCode.VPN_DOWN, StatusCodes.SERVICE_UNAVAILABLE, TEXT, method, uri);
     }
 
-    /** The host's classes are in a private module, hence the reflection. */
     private final class Registration implements DefaultResponseListener {
-        private final Object host;
+        private final UndertowHost host;
         private final Deployment own;
         private final String contextPath;
-        private final Class<?> filterType;
         private final Object filter;
 
         /** The host's live view. */
         private final Set<?> deployments;
 
-        Registration(Object host, Deployment own) throws ReflectiveOperationException {
+        Registration(UndertowHost host, Deployment own) throws ReflectiveOperationException {
             this.host = host;
             this.own = own;
             contextPath = own.getDeploymentInfo().getContextPath();
-            deployments = (Set<?>) host.getClass().getMethod("getDeployments").invoke(host);
-            ClassLoader loader = host.getClass().getClassLoader();
-            filterType = loader.loadClass("org.wildfly.extension.undertow.UndertowFilter");
+            deployments = host.deployments();
+            Class<?> filterType = host.filterType();
             filter = Proxy.newProxyInstance(
-                    loader, new Class<?>[] {filterType}, (proxy, method, arguments) -> switch (method.getName()) {
+                    filterType.getClassLoader(),
+                    new Class<?>[] {filterType},
+                    (proxy, method, arguments) -> switch (method.getName()) {
                         case "wrap" -> (HttpHandler) exchange -> handle(exchange, (HttpHandler) arguments[0]);
                         // Innermost, so that the administrator's filters also apply to these answers.
                         case "getPriority" -> Integer.MAX_VALUE;
@@ -103,20 +100,15 @@ public final class UnavailableFilter implements ServletContextListener {
                     });
         }
 
-        void add() throws ReflectiveOperationException {
-            host.getClass().getMethod("addFilter", filterType).invoke(host, filter);
-        }
-
         /** At a shutdown, open connections outlast the host and its filters, so they are answered in front of it. */
         void outliveHost() throws ReflectiveOperationException {
-            Object server = host.getClass().getMethod("getServer").invoke(host);
-            Set<?> hosts = (Set<?>) server.getClass().getMethod("getHosts").invoke(server);
-            CanonicalPathHandler front = (CanonicalPathHandler) field(field(server, "root"), "next");
+            Set<?> hosts = host.runningHosts();
+            CanonicalPathHandler front = host.frontHandler();
             HttpHandler next = front.getNext();
             front.setNext(new HttpHandler() {
                 @Override
                 public void handleRequest(HttpServerExchange exchange) throws Exception {
-                    if (!hosts.contains(host) && isApi(exchange.getRequestPath())) {
+                    if (!host.isIn(hosts) && isApi(exchange.getRequestPath())) {
                         refuse(exchange);
                         return;
                     }
@@ -128,19 +120,13 @@ public final class UnavailableFilter implements ServletContextListener {
             });
         }
 
-        private static Object field(Object owner, String name) throws ReflectiveOperationException {
-            Field field = owner.getClass().getDeclaredField(name);
-            field.setAccessible(true);
-            return field.get(owner);
-        }
-
         private void handle(HttpServerExchange exchange, HttpHandler next) throws Exception {
             if (deployments.contains(own)) {
                 if (isApi(exchange.getRequestPath())) {
                     exchange.addDefaultResponseListener(this);
                 }
             } else if (isObsolete()) {
-                host.getClass().getMethod("removeFilter", filterType).invoke(host, filter);
+                host.removeFilter(filter);
             } else if (isApi(exchange.getRequestPath())) {
                 refuse(exchange);
                 return;
