@@ -5,11 +5,14 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.web.request.JsonFields;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** Reads what clients send (spec 3.4), strictly: what isn't known is refused. Stateless. */
 final class ClientFrames {
@@ -23,8 +26,8 @@ final class ClientFrames {
     private ClientFrames() {}
 
     /** @throws BrokerException if it is refused, with everything that is wrong with it */
-    static ClientFrame read(FrameFields fields) {
-        String type = fields.requiredText("type");
+    static ClientFrame read(JsonFields fields) {
+        String type = requiredText(fields, "type");
         fields.problems().throwIfAny();
         return switch (type) {
             case "subscribe" -> subscribe(fields);
@@ -35,13 +38,13 @@ final class ClientFrames {
         };
     }
 
-    private static ClientFrame subscribe(FrameFields fields) {
-        fields.requireKnown(SUBSCRIBE);
-        String subject = fields.requiredText("subject", SubjectText::filter);
-        long history = fields.number("history", Integer.MAX_VALUE).orElse(0L);
+    private static ClientFrame subscribe(JsonFields fields) {
+        requireKnown(fields, SUBSCRIBE);
+        String subject = requiredText(fields, "subject", SubjectText::filter);
+        long history = number(fields, "history", Integer.MAX_VALUE).orElse(0L);
         long conflationMillis =
-                fields.number("conflate", StreamQuery.MAX_CONFLATION_MILLIS).orElse(0L);
-        Optional<String> position = fields.text("position");
+                number(fields, "conflate", StreamQuery.MAX_CONFLATION_MILLIS).orElse(0L);
+        Optional<String> position = text(fields, "position");
         position.ifPresent(text -> fields.problems().check(() -> ReplicationGroupMsgId.parse(text)));
         Optional<SubjectPosition> place = place(fields);
         requireOneStart(fields);
@@ -55,9 +58,9 @@ final class ClientFrames {
                 place.orElse(null));
     }
 
-    private static Optional<SubjectPosition> place(FrameFields fields) {
-        Optional<Long> epoch = fields.number("epoch", Long.MAX_VALUE);
-        Optional<Long> seq = fields.number("seq", Long.MAX_VALUE);
+    private static Optional<SubjectPosition> place(JsonFields fields) {
+        Optional<Long> epoch = number(fields, "epoch", Long.MAX_VALUE);
+        Optional<Long> seq = number(fields, "seq", Long.MAX_VALUE);
         if (fields.has("epoch") != fields.has("seq")) {
             fields.problems()
                     .add(
@@ -67,7 +70,7 @@ final class ClientFrames {
         return epoch.flatMap(e -> seq.map(s -> new SubjectPosition(e, s)));
     }
 
-    private static void requireOneStart(FrameFields fields) {
+    private static void requireOneStart(JsonFields fields) {
         long starts = Set.of("history", "epoch", "position").stream()
                 .filter(fields::has)
                 .count();
@@ -76,21 +79,21 @@ final class ClientFrames {
         }
     }
 
-    private static ClientFrame unsubscribe(FrameFields fields) {
-        fields.requireKnown(UNSUBSCRIBE);
-        String subject = fields.requiredText("subject");
+    private static ClientFrame unsubscribe(JsonFields fields) {
+        requireKnown(fields, UNSUBSCRIBE);
+        String subject = requiredText(fields, "subject");
         fields.problems().throwIfAny();
         return new ClientFrame.Unsubscribe(subject);
     }
 
-    private static ClientFrame publish(FrameFields fields) {
-        fields.requireKnown(PUBLISH);
-        String subject = fields.requiredText("subject", SubjectText::subject);
-        boolean binary = !fields.isFirst("encoding", "text", "base64");
-        String content = fields.requiredText("content", text -> bytes(text, binary));
-        boolean retained = fields.flag("retained", false);
-        boolean guaranteed = fields.isFirst("qos", "guaranteed", "standard");
-        Optional<String> closure = fields.text("closure");
+    private static ClientFrame publish(JsonFields fields) {
+        requireKnown(fields, PUBLISH);
+        String subject = requiredText(fields, "subject", SubjectText::subject);
+        boolean binary = !isFirst(fields, "encoding", "text", "base64");
+        String content = requiredText(fields, "content", text -> bytes(text, binary));
+        boolean retained = fields.flag("retained").orElse(false);
+        boolean guaranteed = isFirst(fields, "qos", "guaranteed", "standard");
+        Optional<String> closure = text(fields, "closure");
         fields.problems().throwIfAny();
         return new ClientFrame.Publish(
                 subject,
@@ -112,5 +115,42 @@ final class ClientFrames {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER, "field content", "is not Base64", "Base64, as declared by encoding");
         }
+    }
+
+    private static void requireKnown(JsonFields fields, Set<String> known) {
+        for (String name : fields.names()) {
+            if (!known.contains(name)) {
+                fields.problems().refuse("field " + name, "unknown", String.join(", ", new TreeSet<>(known)));
+            }
+        }
+    }
+
+    private static Optional<String> text(JsonFields fields, String name) {
+        return fields.read(name, "a text", value -> value instanceof String text ? text : null);
+    }
+
+    private static String requiredText(JsonFields fields, String name) {
+        return requiredText(fields, name, anyText -> {});
+    }
+
+    private static String requiredText(JsonFields fields, String name, Consumer<String> rule) {
+        fields.require(name, "a text");
+        Optional<String> text = text(fields, name);
+        text.ifPresent(value -> fields.problems().check(() -> rule.accept(value)));
+        return text.orElse("");
+    }
+
+    private static Optional<Long> number(JsonFields fields, String name, long max) {
+        return fields.number(name, 0, max, "0–" + max);
+    }
+
+    /** Reads one of two words. The first is the default. */
+    private static boolean isFirst(JsonFields fields, String name, String first, String second) {
+        return fields.read(
+                        name,
+                        first + ", " + second,
+                        value -> first.equals(value) || second.equals(value) ? value : null)
+                .map(first::equals)
+                .orElse(true);
     }
 }

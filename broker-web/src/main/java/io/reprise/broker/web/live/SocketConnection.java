@@ -5,6 +5,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.work.SerialWork;
+import io.reprise.broker.web.request.JsonFields;
 import jakarta.websocket.CloseReason;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
@@ -52,9 +53,9 @@ final class SocketConnection implements LiveConnection {
 
     /** A frame of the client; one at a time. */
     void received(String text) {
-        @Nullable FrameFields fields = null;
+        @Nullable JsonFields fields = null;
         try {
-            fields = FrameFields.read(text);
+            fields = JsonFields.ofFrame(text);
             apply(ClientFrames.read(fields), fields);
         } catch (BrokerException refusal) {
             reply(SocketStatus.refused(fields, refusal));
@@ -65,7 +66,7 @@ final class SocketConnection implements LiveConnection {
         }
     }
 
-    private void apply(ClientFrame frame, FrameFields fields) {
+    private void apply(ClientFrame frame, JsonFields fields) {
         if (frame instanceof ClientFrame.Subscribe subscribe) {
             subscribe(subscribe);
             reply(SocketStatus.of(fields, subscribe.subject(), "SUBSCRIBED"));
@@ -94,7 +95,7 @@ final class SocketConnection implements LiveConnection {
         subscriptions.remove(subject);
     }
 
-    private void publish(ClientFrame.Publish frame, FrameFields fields) {
+    private void publish(ClientFrame.Publish frame, JsonFields fields) {
         long now = clock.millis();
         String closure = frame.closureAt(now);
         try {

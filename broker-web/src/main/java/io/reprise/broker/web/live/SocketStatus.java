@@ -2,6 +2,7 @@ package io.reprise.broker.web.live;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.web.json.JsonText;
+import io.reprise.broker.web.request.JsonFields;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -28,20 +29,20 @@ final class SocketStatus {
     }
 
     /** The answer to a frame, with the {@code id} that the client gave it. */
-    static String of(@Nullable FrameFields asked, String subject, String status) {
+    static String of(@Nullable JsonFields asked, String subject, String status) {
         Map<String, Object> json = head(asked);
         json.put("subject", subject);
         json.put("status", status);
         return text(json);
     }
 
-    static String published(FrameFields asked, ProduceAnswer answer) {
+    static String published(JsonFields asked, ProduceAnswer answer) {
         Map<String, Object> json = head(asked);
         json.putAll(answer.toJson());
         return text(json);
     }
 
-    static String refused(@Nullable FrameFields asked, BrokerException refusal) {
+    static String refused(@Nullable JsonFields asked, BrokerException refusal) {
         Map<String, Object> json = head(asked);
         if (asked != null) {
             asked.given("subject").ifPresent(subject -> json.put("subject", subject));
@@ -58,7 +59,7 @@ final class SocketStatus {
         return text(json);
     }
 
-    private static Map<String, Object> head(@Nullable FrameFields asked) {
+    private static Map<String, Object> head(@Nullable JsonFields asked) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("type", "status");
         if (asked != null) {

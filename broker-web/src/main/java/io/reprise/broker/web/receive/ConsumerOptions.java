@@ -7,7 +7,8 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.web.request.BodyFields;
+import io.reprise.broker.model.settings.Attribute;
+import io.reprise.broker.web.request.JsonFields;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.time.Duration;
@@ -38,7 +39,7 @@ record ConsumerOptions(
      * @throws BrokerException INVALID_PARAMETER with all that is wrong with them
      */
     static ConsumerOptions read(UriInfo uri, InputStream json, EndpointKind kind) {
-        BodyFields fields = BodyFields.read(uri, json, names(kind));
+        JsonFields fields = JsonFields.ofBody(uri, json, names(kind));
         ConsumerOptions options = new ConsumerOptions(
                 fields.text(CLIENT_NAME, "text").orElse(""),
                 fields.text(SELECTOR, "a message selector, or absent for all messages")
@@ -56,8 +57,9 @@ record ConsumerOptions(
         return options;
     }
 
-    private static <T> Optional<T> value(BodyFields fields, EndpointKind kind, EndpointAttribute<T> attribute) {
-        return fields.attribute(attribute.required(kind));
+    private static <T> Optional<T> value(JsonFields fields, EndpointKind kind, EndpointAttribute<T> attribute) {
+        Attribute<T> declared = attribute.required(kind);
+        return fields.read(declared.name(), declared.allowed(), declared::read);
     }
 
     private static Set<String> names(EndpointKind kind) {

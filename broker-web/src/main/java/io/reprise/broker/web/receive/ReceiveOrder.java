@@ -1,7 +1,7 @@
 package io.reprise.broker.web.receive;
 
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.web.request.BodyFields;
+import io.reprise.broker.web.request.JsonFields;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.time.Duration;
@@ -26,7 +26,7 @@ record ReceiveOrder(int max, Duration patience) {
      * @throws BrokerException INVALID_PARAMETER with all that is wrong with it
      */
     static ReceiveOrder read(UriInfo uri, InputStream json) {
-        BodyFields fields = BodyFields.read(uri, json, Set.of(MAX, WAIT));
+        JsonFields fields = JsonFields.ofBody(uri, json, Set.of(MAX, WAIT));
         ReceiveOrder order = new ReceiveOrder(
                 fields.number(MAX, 1, MOST).orElse(1L).intValue(),
                 fields.duration(WAIT, Duration.ZERO, LONGEST).orElse(DEFAULT_WAIT));

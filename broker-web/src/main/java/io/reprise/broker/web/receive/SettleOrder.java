@@ -2,7 +2,7 @@ package io.reprise.broker.web.receive;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.web.request.BodyFields;
+import io.reprise.broker.web.request.JsonFields;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.util.LinkedHashMap;
@@ -31,7 +31,7 @@ record SettleOrder(Map<String, Settlement> wanted) {
      * @throws BrokerException INVALID_PARAMETER with all that is wrong with it; MISSING_PARAMETER if it names nothing
      */
     static SettleOrder read(UriInfo uri, InputStream json) {
-        BodyFields fields = BodyFields.read(uri, json, Set.copyOf(FIELDS.keySet()));
+        JsonFields fields = JsonFields.ofBody(uri, json, Set.copyOf(FIELDS.keySet()));
         Map<String, Settlement> wanted = new LinkedHashMap<>();
         FIELDS.forEach((field, settlement) -> {
             for (String token : fields.texts(field)) {

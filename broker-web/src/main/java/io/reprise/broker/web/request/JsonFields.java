@@ -1,71 +1,126 @@
 package io.reprise.broker.web.request;
 
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorText;
+import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.replay.ReplayTime;
+import io.reprise.broker.model.settings.InvalidSettingsException;
+import io.reprise.broker.web.json.JsonText;
+import jakarta.ws.rs.core.UriInfo;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a JSON object that somebody sent, read one by one; what is wrong gathers, so that it is told together. A field that is given
- * as null is not one that is absent: it is refused. One thread.
+ * Reads the fields of a JSON object that a client sent: a request body, a WebSocket frame or a configuration object. Invalid fields are
+ * collected in {@link Problems}, so that one answer reports them all. A parameter {@code allowed} describes the valid values for that
+ * answer. Not thread-safe.
  */
-public class JsonFields {
+public final class JsonFields {
+    /** Describes a valid message id. */
+    public static final String MESSAGE_ID = "a message id such as rmid1:00000-00000000000-00000000-00000001";
+
     private final Map<String, @Nullable Object> given;
     private final Problems problems;
-    private final String before;
 
-    /**
-     * Those of an object.
-     *
-     * @param before what stands before a field's name where it is told of
-     */
-    protected JsonFields(Map<String, @Nullable Object> given, Problems problems, String before) {
+    /** Precedes a field's name in error messages. */
+    private final String prefix;
+
+    private JsonFields(Map<String, @Nullable Object> given, Problems problems, String prefix) {
         this.given = given;
         this.problems = problems;
-        this.before = before;
+        this.prefix = prefix;
     }
 
-    public final Problems problems() {
+    /** Reads a request body. Unknown fields and all query parameters are refused. */
+    public static JsonFields ofBody(UriInfo uri, InputStream json, Set<String> known) {
+        Problems problems = new Problems();
+        QueryParameters.read(uri.getQueryParameters(), Set.of(), problems);
+        JsonFields fields = new JsonFields(JsonText.readObject(json), problems, "");
+        fields.refuseUnknown(
+                known,
+                known.isEmpty()
+                        ? "no attributes"
+                        : known.stream().sorted().collect(Collectors.joining(", ", "the attributes ", "")));
+        return fields;
+    }
+
+    /** @throws BrokerException {@code INVALID_PARAMETER} if the request has a field or a query parameter */
+    public static void requireEmptyBody(UriInfo uri, InputStream json) {
+        ofBody(uri, json, Set.of()).problems.throwIfAny();
+    }
+
+    /** @throws BrokerException {@code PARSE_ERROR} if the frame is not one JSON object */
+    public static JsonFields ofFrame(String frame) {
+        InputStream json = new ByteArrayInputStream(frame.getBytes(StandardCharsets.UTF_8));
+        return new JsonFields(JsonText.readObject(json), new Problems(), "field ");
+    }
+
+    /** Reads a configuration object: take its identifying fields first, and then {@link #applyTo apply} the rest as settings. */
+    public static JsonFields ofConfig(Map<String, @Nullable Object> json, Problems problems) {
+        return new JsonFields(new LinkedHashMap<>(json), problems, "");
+    }
+
+    public Problems problems() {
         return problems;
     }
 
-    public final boolean has(String name) {
+    public Set<String> names() {
+        return given.keySet();
+    }
+
+    public boolean has(String name) {
         return given.containsKey(name);
     }
 
-    /** As it was given, text or not; for answers. */
-    public final Optional<Object> given(String name) {
+    /** Returns a field's value unchecked. */
+    public Optional<Object> given(String name) {
         return Optional.ofNullable(given.get(name));
     }
 
-    public final Optional<Boolean> flag(String name) {
-        return read(name, "true, false", value -> value instanceof Boolean flag ? flag : null);
+    public void require(String name, String allowed) {
+        if (!has(name)) {
+            missing(name, allowed);
+        }
     }
 
-    /** A whole number, bounds included. */
-    protected final Optional<Long> number(String name, long from, long to, String allowed) {
-        return read(
-                name, allowed, value -> value instanceof Long number && number >= from && number <= to ? number : null);
-    }
-
-    /** Refuses two that are given together. */
-    public final void refuseBoth(String one, String other) {
+    public void refuseBoth(String one, String other) {
         if (has(one) && has(other)) {
             problems.refuse(
-                    before + one + " and " + other, given.get(one) + " and " + given.get(other), "one of the two");
+                    prefix + one + " and " + other, given.get(one) + " and " + given.get(other), "one of the two");
         }
     }
 
-    public final void require(String name, String allowed) {
-        if (!has(name)) {
-            problems.add(ErrorCode.MISSING_PARAMETER, before + name + " is missing; allowed: " + allowed);
-        }
+    /** Refuses each field that is not known and has not been taken. */
+    public void refuseUnknown(Set<String> known, String allowed) {
+        given.forEach((name, value) -> {
+            if (!known.contains(name)) {
+                problems.refuse(name, ErrorText.value(name, value), allowed);
+            }
+        });
     }
 
-    /** The value that the reader makes of a field's; one of which it makes none is refused. */
-    protected final <T> Optional<T> read(String name, String allowed, Function<@Nullable Object, @Nullable T> reader) {
+    /**
+     * Returns a field's converted value; empty if the field is absent or refused. JSON's null is a value, not an absent field.
+     *
+     * @param reader returns null to refuse the value
+     */
+    public <T> Optional<T> read(String name, String allowed, Function<@Nullable Object, @Nullable T> reader) {
         if (!has(name)) {
             return Optional.empty();
         }
@@ -73,10 +128,133 @@ public class JsonFields {
         T read = reader.apply(value);
         if (read == null) {
             problems.refuse(
-                    before + name,
+                    prefix + name,
                     "'" + ErrorText.value(name, value) + "'",
                     allowed + ErrorText.quotesHint(value, literal -> reader.apply(literal) != null));
         }
         return Optional.ofNullable(read);
+    }
+
+    public Optional<Boolean> flag(String name) {
+        return read(name, "true, false", value -> value instanceof Boolean flag ? flag : null);
+    }
+
+    /** Reads a string that is not blank. */
+    public Optional<String> text(String name, String allowed) {
+        return read(name, allowed, value -> value instanceof String text && !text.isBlank() ? text : null);
+    }
+
+    /** Reads a list, and converts its items to strings. */
+    public List<String> texts(String name) {
+        return read(name, "a list of strings", JsonFields::textsOrNull).orElse(List.of());
+    }
+
+    /** Reads a whole number. The bounds are inclusive. */
+    public Optional<Long> number(String name, long from, long to) {
+        return number(name, from, to, "a whole number, " + from + "–" + to);
+    }
+
+    public Optional<Long> number(String name, long from, long to, String allowed) {
+        return read(
+                name, allowed, value -> value instanceof Long number && number >= from && number <= to ? number : null);
+    }
+
+    /** Reads a duration such as {@code PT20S}. The bounds are inclusive. */
+    public Optional<Duration> duration(String name, Duration from, Duration to) {
+        return read(
+                name, from + "–" + to, value -> value instanceof String text ? durationOrNull(text, from, to) : null);
+    }
+
+    /** Reads Unix seconds or a time as text. A relative time counts back from the clock's. */
+    public Optional<Instant> time(String name, InstantSource clock) {
+        return read(name, ReplayTime.ALLOWED, value -> value instanceof String || value instanceof Long ? value : null)
+                .flatMap(value -> parseTime(name, value.toString()))
+                .map(time -> time.at(clock));
+    }
+
+    /** Reads an inclusive upper bound. Unix seconds include their whole second, because listed times are rounded down. */
+    public Optional<Instant> endTime(String name, InstantSource clock) {
+        boolean inSeconds = ReplayTime.UNIX_SECONDS
+                .matcher(given(name).orElse("").toString())
+                .matches();
+        return time(name, clock).map(time -> inSeconds ? time.plusMillis(999) : time);
+    }
+
+    public Optional<ReplicationGroupMsgId> messageId(String name) {
+        return read(name, MESSAGE_ID, value -> value instanceof String text ? idOrNull(text) : null);
+    }
+
+    /** Takes a field that may only repeat a name from the request's path. */
+    public JsonFields takeSame(String name, String expected) {
+        Object value = given.remove(name);
+        if (value != null && !value.equals(expected)) {
+            problems.refuse(name, "'" + value + "'", "'" + expected + "', as in the path, or absent");
+        }
+        return this;
+    }
+
+    /**
+     * Takes the required field that names a new object.
+     *
+     * @param rule throws if the name is invalid
+     */
+    public String takeName(String name, String allowed, Consumer<String> rule) {
+        Object value = given.remove(name);
+        if (value instanceof String text) {
+            problems.check(() -> rule.accept(text));
+            return text;
+        }
+        if (value == null) {
+            missing(name, allowed);
+        } else {
+            problems.refuse(name, ErrorText.value(name, value), "text, " + allowed);
+        }
+        return "";
+    }
+
+    /** Applies the fields that have not been taken to {@code base}, and returns {@code base} if any is refused. */
+    public <S> S applyTo(S base, BiFunction<S, Map<String, @Nullable Object>, S> change) {
+        try {
+            return change.apply(base, given);
+        } catch (InvalidSettingsException refused) {
+            refused.problems().forEach(problem -> problems.add(problem.code(), problem.text()));
+            return base;
+        }
+    }
+
+    private void missing(String name, String allowed) {
+        problems.add(ErrorCode.MISSING_PARAMETER, prefix + name + " is missing; allowed: " + allowed);
+    }
+
+    private Optional<ReplayTime> parseTime(String name, String text) {
+        try {
+            return Optional.of(ReplayTime.parse(name, text));
+        } catch (BrokerException malformed) {
+            problems.add(malformed);
+            return Optional.empty();
+        }
+    }
+
+    private static @Nullable Duration durationOrNull(String text, Duration from, Duration to) {
+        try {
+            Duration read = Duration.parse(text);
+            return read.compareTo(from) >= 0 && read.compareTo(to) <= 0 ? read : null;
+        } catch (DateTimeException malformed) {
+            return null;
+        }
+    }
+
+    private static @Nullable List<String> textsOrNull(@Nullable Object value) {
+        return value instanceof List<?> items
+                ? items.stream().map(String::valueOf).toList()
+                : null;
+    }
+
+    private static @Nullable ReplicationGroupMsgId idOrNull(String text) {
+        try {
+            return ReplicationGroupMsgId.parse(text);
+        } catch (BrokerException malformed) {
+            return null;
+        }
     }
 }

@@ -6,9 +6,9 @@ import io.reprise.broker.model.management.ActivationView;
 import io.reprise.broker.model.management.Activations;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.web.broker.EngineResource;
-import io.reprise.broker.web.management.ActionBody;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
@@ -78,7 +78,7 @@ public final class ActivationResource extends EngineResource {
             @PathParam("name") String name,
             @PathParam("action") String action,
             InputStream json) {
-        ActionBody.requireEmpty(call.semp(), json);
+        JsonFields.requireEmptyBody(call.semp().uri(), json);
         Activations activations = activations(call.vpn());
         existing(activations, call.vpn(), name);
         ActivationView after = switch (action) {

@@ -7,9 +7,9 @@ import io.reprise.broker.model.settings.AttributeValues;
 import io.reprise.broker.model.settings.SempDefaults;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
-import io.reprise.broker.web.management.ConfigBody;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.Columns;
@@ -73,9 +73,9 @@ public final class ClientProfiles extends EngineResource {
     public Response change(@BeanParam VpnCall call, @PathParam("name") String name, InputStream json) {
         Response profile = read(call, "config", name);
         Problems problems = new Problems();
-        new ConfigBody(JsonText.readObject(json), problems)
-                .requireSame(VpnCall.VPN_NAME, call.vpn())
-                .requireSame(NAME, name)
+        JsonFields.ofConfig(JsonText.readObject(json), problems)
+                .takeSame(VpnCall.VPN_NAME, call.vpn())
+                .takeSame(NAME, name)
                 .applyTo(ATTRIBUTES.defaults(), AttributeValues::with);
         problems.throwIfAny();
         return profile;

@@ -7,9 +7,9 @@ import io.reprise.broker.model.wire.ConnectionView;
 import io.reprise.broker.model.wire.ListenerView;
 import io.reprise.broker.model.wire.WireRegistry;
 import io.reprise.broker.web.broker.EngineResource;
-import io.reprise.broker.web.management.ActionBody;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
@@ -92,7 +92,7 @@ public final class ConnectionResource extends EngineResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response disconnect(@BeanParam VpnCall call, @PathParam("id") String id, InputStream json) {
-        ActionBody.requireEmpty(call.semp(), json);
+        JsonFields.requireEmptyBody(call.semp().uri(), json);
         ObjectQuery query = ObjectQuery.read(call.semp(), COLUMNS);
         ConnectionView connection = existing(call, id);
         registry(call).disconnect(connection.id());

@@ -5,9 +5,9 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.mqtt.MqttSessionView;
 import io.reprise.broker.model.mqtt.MqttSessions;
 import io.reprise.broker.web.broker.EngineResource;
-import io.reprise.broker.web.management.ActionBody;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
@@ -95,7 +95,7 @@ public final class MqttSessionResource extends EngineResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response delete(@BeanParam VpnCall call, @PathParam("clientId") String clientId, InputStream json) {
-        ActionBody.requireEmpty(call.semp(), json);
+        JsonFields.requireEmptyBody(call.semp().uri(), json);
         if (!sessions().delete(call.vpn(), clientId)) {
             throw missing(call, clientId);
         }

@@ -6,9 +6,8 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.RetryResult;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.web.broker.EngineResource;
-import io.reprise.broker.web.management.ActionBody;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
-import io.reprise.broker.web.request.BodyFields;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.SempAnswers;
 import jakarta.annotation.security.RolesAllowed;
@@ -44,7 +43,7 @@ public final class EndpointActions extends EngineResource {
     @Path(ENDPOINT + "/retryMsgs")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response retryMsgs(@BeanParam EndpointCall call, InputStream json) {
-        String selector = ActionBody.readSelector(call.semp(), json);
+        String selector = readSelector(call, json);
         requireQueue(call);
         RetryResult result = call.messages(routing, redelivery).retry(selector);
         Map<String, Object> stayed = new LinkedHashMap<>();
@@ -61,7 +60,7 @@ public final class EndpointActions extends EngineResource {
     @Path(ENDPOINT + "/deleteMsgs")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response deleteMsgs(@BeanParam EndpointCall call, InputStream json) {
-        String selector = ActionBody.readSelector(call.semp(), json);
+        String selector = readSelector(call, json);
         return SempAnswers.done(
                 call.semp(),
                 Map.of("deletedMsgCount", call.messages(routing, redelivery).delete(selector)));
@@ -72,7 +71,7 @@ public final class EndpointActions extends EngineResource {
     @Path(ENDPOINT + "/deadLetterMsgs")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response deadLetterMsgs(@BeanParam EndpointCall call, InputStream json) {
-        String selector = ActionBody.readSelector(call.semp(), json);
+        String selector = readSelector(call, json);
         return SempAnswers.done(
                 call.semp(),
                 Map.of(
@@ -85,7 +84,7 @@ public final class EndpointActions extends EngineResource {
     @Path(ENDPOINT + "/releaseMsgs")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response releaseMsgs(@BeanParam EndpointCall call, InputStream json) {
-        ActionBody.requireEmpty(call.semp(), json);
+        JsonFields.requireEmptyBody(call.semp().uri(), json);
         return SempAnswers.done(
                 call.semp(),
                 Map.of("releasedMsgCount", call.messages(routing, redelivery).releaseDelayed()));
@@ -96,10 +95,10 @@ public final class EndpointActions extends EngineResource {
     @Path(ENDPOINT + "/copyMsgFromQueue")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response copyMsgFromQueue(@BeanParam EndpointCall call, InputStream json) {
-        BodyFields fields = BodyFields.read(call.semp().uri(), json, Set.of(MESSAGE, SOURCE_QUEUE));
-        fields.require(MESSAGE, BodyFields.MESSAGE_ID);
+        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(MESSAGE, SOURCE_QUEUE));
+        fields.require(MESSAGE, JsonFields.MESSAGE_ID);
         fields.require(SOURCE_QUEUE, "the name of a queue");
-        Optional<ReplicationGroupMsgId> message = fields.message(MESSAGE);
+        Optional<ReplicationGroupMsgId> message = fields.messageId(MESSAGE);
         Optional<String> queue = fields.text(SOURCE_QUEUE, "the name of a queue");
         fields.problems().throwIfAny();
         long msgId = call.messages(routing, redelivery).copyFrom(queue.orElseThrow(), message.orElseThrow());
@@ -124,5 +123,14 @@ public final class EndpointActions extends EngineResource {
             throw new BrokerException(
                     ErrorCode.NOT_ALLOWED, call.subject() + " has no dead messages to retry; allowed: a queue");
         }
+    }
+
+    /** Returns "" for all messages. An empty selector is refused, because its sender probably did not mean all. */
+    private static String readSelector(EndpointCall call, InputStream json) {
+        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of("selector"));
+        String selector = fields.text("selector", "a message selector, or absent for all messages")
+                .orElse("");
+        fields.problems().throwIfAny();
+        return selector;
     }
 }

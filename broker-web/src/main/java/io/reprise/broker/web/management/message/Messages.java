@@ -4,8 +4,8 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.web.broker.EngineResource;
-import io.reprise.broker.web.management.ActionBody;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
@@ -83,7 +83,7 @@ public final class Messages extends EngineResource {
             @PathParam("msgId") String text,
             @PathParam("action") String action,
             InputStream json) {
-        ActionBody.requireEmpty(call.semp(), json);
+        JsonFields.requireEmptyBody(call.semp().uri(), json);
         long msgId = MessageListing.msgId(text);
         switch (action) {
             case "retry" -> {

@@ -6,8 +6,8 @@ import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.web.broker.EngineResource;
-import io.reprise.broker.web.management.ActionBody;
 import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
@@ -69,7 +69,7 @@ public final class Snapshots extends EngineResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response delete(@BeanParam VpnCall call, @PathParam("subject") String subject, InputStream json) {
-        ActionBody.requireEmpty(call.semp(), json);
+        JsonFields.requireEmptyBody(call.semp().uri(), json);
         if (!broker().vpn(call.vpn()).live().deleteSnapshot(TopicName.of(subject))) {
             throw missing(call.vpn(), subject);
         }

@@ -10,8 +10,8 @@ import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.json.JsonText;
-import io.reprise.broker.web.management.ConfigBody;
 import io.reprise.broker.web.management.NewestVersion;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.ListQuery;
@@ -99,8 +99,8 @@ public final class ConfigObjects extends EngineResource {
         VpnObjects objects = objects(call);
         Problems problems = new Problems();
         ObjectQuery query = ObjectQuery.read(call.semp(), call.columns(CONFIG), problems);
-        ConfigBody body = fixed(call, JsonText.readObject(json), problems);
-        String name = body.required(
+        JsonFields body = fixed(call, JsonText.readObject(json), problems);
+        String name = body.takeName(
                 call.kind().nameAttribute(),
                 "the name of the new " + call.kind().text(),
                 call.kind()::checkName);
@@ -221,15 +221,15 @@ public final class ConfigObjects extends EngineResource {
         return objects.change(view.name(), values, view.version());
     }
 
-    private static ConfigBody fixed(ObjectCall call, Map<String, @Nullable Object> json, Problems problems) {
-        ConfigBody body = new ConfigBody(json, problems);
-        call.fixedNames().forEach(body::requireSame);
+    private static JsonFields fixed(ObjectCall call, Map<String, @Nullable Object> json, Problems problems) {
+        JsonFields body = JsonFields.ofConfig(json, problems);
+        call.fixedNames().forEach(body::takeSame);
         return body;
     }
 
-    private static ConfigBody body(ObjectCall call, Map<String, @Nullable Object> json, Problems problems) {
+    private static JsonFields body(ObjectCall call, Map<String, @Nullable Object> json, Problems problems) {
         ObjectName name = call.name();
-        return fixed(call, json, problems).requireSame(name.kind().nameAttribute(), name.name());
+        return fixed(call, json, problems).takeSame(name.kind().nameAttribute(), name.name());
     }
 
     private Response answer(ObjectQuery query, ObjectCall call, ObjectView view, String api) {

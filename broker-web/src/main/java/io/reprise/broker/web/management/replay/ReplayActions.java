@@ -8,7 +8,7 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
-import io.reprise.broker.web.request.BodyFields;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.SempAnswers;
@@ -73,7 +73,7 @@ public final class ReplayActions extends EngineResource {
     @Path(ENDPOINT + "/cancelReplay")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response cancel(@BeanParam EndpointCall call, InputStream json) {
-        BodyFields fields = BodyFields.read(call.semp().uri(), json, Set.of(FORCE_COMPLETE));
+        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(FORCE_COMPLETE));
         fields.flag(FORCE_COMPLETE);
         fields.problems().throwIfAny();
         replay.cancel(call.management(), call.kind(), call.name());
@@ -85,9 +85,9 @@ public final class ReplayActions extends EngineResource {
     @Path(ENDPOINT + "/copyMsgFromReplayLog")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response copy(@BeanParam EndpointCall call, InputStream json) {
-        BodyFields fields = BodyFields.read(call.semp().uri(), json, Set.of(MESSAGE, SOURCE));
-        fields.require(MESSAGE, BodyFields.MESSAGE_ID);
-        Optional<ReplicationGroupMsgId> message = fields.message(MESSAGE);
+        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(MESSAGE, SOURCE));
+        fields.require(MESSAGE, JsonFields.MESSAGE_ID);
+        Optional<ReplicationGroupMsgId> message = fields.messageId(MESSAGE);
         Optional<String> logName = fields.text(SOURCE, "the name of the VPN's replay log");
         fields.problems().throwIfAny();
         requireLog(call, logName);

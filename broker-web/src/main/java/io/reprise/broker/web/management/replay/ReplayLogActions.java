@@ -6,7 +6,7 @@ import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.web.broker.EngineResource;
-import io.reprise.broker.web.request.BodyFields;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.SempAnswers;
 import jakarta.annotation.security.RolesAllowed;
@@ -51,9 +51,9 @@ public final class ReplayLogActions extends EngineResource {
     @Path(LOG + "/" + TRIM)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response trim(@BeanParam ReplayLogCall call, InputStream json) {
-        BodyFields fields = BodyFields.read(call.semp().uri(), json, Set.of(OLDER_THAN, BEFORE));
+        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(OLDER_THAN, BEFORE));
         Optional<Instant> olderThan = fields.time(OLDER_THAN, clock);
-        Optional<ReplicationGroupMsgId> before = fields.message(BEFORE);
+        Optional<ReplicationGroupMsgId> before = fields.messageId(BEFORE);
         olderThan
                 .filter(clock.instant().plus(MAX_AHEAD)::isBefore)
                 .ifPresent(time -> fields.problems()

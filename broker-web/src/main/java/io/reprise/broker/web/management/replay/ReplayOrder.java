@@ -6,7 +6,7 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
-import io.reprise.broker.web.request.BodyFields;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.semp.SempCall;
 import java.io.InputStream;
 import java.time.Instant;
@@ -37,11 +37,11 @@ record ReplayOrder(ReplayRequest request, boolean dryRun, Optional<String> logNa
      * @throws BrokerException {@code INVALID_PARAMETER} with all that is wrong with it
      */
     static ReplayOrder read(SempCall call, InputStream json, InstantSource clock) {
-        BodyFields fields = BodyFields.read(call.uri(), json, FIELDS);
+        JsonFields fields = JsonFields.ofBody(call.uri(), json, FIELDS);
         Optional<Instant> from = fields.time(FROM_TIME, clock);
-        Optional<ReplicationGroupMsgId> after = fields.message(AFTER_MSG);
+        Optional<ReplicationGroupMsgId> after = fields.messageId(AFTER_MSG);
         Optional<Instant> toTime = fields.endTime(TO_TIME, clock);
-        Optional<ReplicationGroupMsgId> toMsg = fields.message(TO_MSG);
+        Optional<ReplicationGroupMsgId> toMsg = fields.messageId(TO_MSG);
         fields.refuseBoth(FROM_TIME, AFTER_MSG);
         fields.refuseBoth(TO_TIME, TO_MSG);
         refuseBackwards(fields, from, toTime);
@@ -61,7 +61,7 @@ record ReplayOrder(ReplayRequest request, boolean dryRun, Optional<String> logNa
         return new ReplayOrder(new ReplayRequest(created, request.to(), request.ratePerSecond()), dryRun, logName);
     }
 
-    private static int rate(BodyFields fields) {
+    private static int rate(JsonFields fields) {
         return fields.number(RATE, 0, ReplayRequest.MAX_RATE_PER_SECOND)
                 .orElse(0L)
                 .intValue();
@@ -79,7 +79,7 @@ record ReplayOrder(ReplayRequest request, boolean dryRun, Optional<String> logNa
                 .orElseGet(ReplayEnd.WholeLog::new);
     }
 
-    private static void refuseBackwards(BodyFields fields, Optional<Instant> from, Optional<Instant> to) {
+    private static void refuseBackwards(JsonFields fields, Optional<Instant> from, Optional<Instant> to) {
         if (from.isPresent() && to.isPresent() && to.get().isBefore(from.get())) {
             fields.problems().refuse(TO_TIME, to.get().toString(), FROM_TIME + ", " + from.get() + ", or later");
         }

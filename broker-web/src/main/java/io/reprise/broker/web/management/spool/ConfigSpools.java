@@ -4,9 +4,9 @@ import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.json.JsonText;
-import io.reprise.broker.web.management.ConfigBody;
 import io.reprise.broker.web.management.NewestVersion;
 import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.ListQuery;
@@ -69,8 +69,8 @@ public final class ConfigSpools extends EngineResource {
     private static <S> Response create(SpoolCall call, Spool<S> spool, Map<String, @Nullable Object> json) {
         Problems problems = new Problems();
         ObjectQuery query = ObjectQuery.read(call.semp(), spool.list().columns(), problems);
-        ConfigBody body = new ConfigBody(json, problems).requireSame(VpnCall.VPN_NAME, call.vpn());
-        String name = body.required(call.nameAttribute(), "the name of the new " + call.kindText(), spool::checkName);
+        JsonFields body = JsonFields.ofConfig(json, problems).takeSame(VpnCall.VPN_NAME, call.vpn());
+        String name = body.takeName(call.nameAttribute(), "the name of the new " + call.kindText(), spool::checkName);
         S settings = body.applyTo(spool.defaults(), spool::with);
         problems.throwIfAny();
         return answer(query, spool.create(name, settings));

@@ -5,10 +5,10 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.vpn.Replay;
 import io.reprise.broker.model.vpn.Routing;
 import io.reprise.broker.web.condition.Preconditions;
-import io.reprise.broker.web.management.ConfigBody;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.management.replay.ReplayLogCall;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.Problems;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.PathParam;
@@ -62,7 +62,7 @@ public class SpoolCall extends VpnCall {
     }
 
     /** A body that may repeat the names in the path. */
-    ConfigBody body(Map<String, @Nullable Object> json, Problems problems) {
-        return new ConfigBody(json, problems).requireSame(VPN_NAME, vpn()).requireSame(nameAttribute(), name);
+    JsonFields body(Map<String, @Nullable Object> json, Problems problems) {
+        return JsonFields.ofConfig(json, problems).takeSame(VPN_NAME, vpn()).takeSame(nameAttribute(), name);
     }
 }

@@ -6,8 +6,8 @@ import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.json.JsonText;
-import io.reprise.broker.web.management.ConfigBody;
 import io.reprise.broker.web.management.NewestVersion;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.ListQuery;
@@ -28,6 +28,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Set;
 
 /** The subscriptions of a queue, a topic endpoint or the replay log. A subscription has no settings and no version. */
 @Path("SEMP/v2")
@@ -67,9 +68,9 @@ public final class Subscriptions extends EngineResource {
         Spool<?> spool = call.spool(routing, replay);
         Problems problems = new Problems();
         ObjectQuery query = ObjectQuery.read(call.semp(), call.columns(), problems);
-        ConfigBody body = call.body(JsonText.readObject(json), problems);
-        String text = body.required(call.filterAttribute(), "a topic filter", TopicFilter::of);
-        body.refuseRest(call.filterKind());
+        JsonFields body = call.body(JsonText.readObject(json), problems);
+        String text = body.takeName(call.filterAttribute(), "a topic filter", TopicFilter::of);
+        body.refuseUnknown(Set.of(), "only attributes of a " + call.filterKind());
         problems.throwIfAny();
         TopicFilter filter = TopicFilter.of(text);
         spool.addFilter(filter);
@@ -85,8 +86,8 @@ public final class Subscriptions extends EngineResource {
         Problems problems = new Problems();
         ObjectQuery query = ObjectQuery.read(call.semp(), call.columns(), problems);
         call.body(JsonText.readObject(json), problems)
-                .requireSame(call.filterAttribute(), call.filter)
-                .refuseRest(call.filterKind());
+                .takeSame(call.filterAttribute(), call.filter)
+                .refuseUnknown(Set.of(), "only attributes of a " + call.filterKind());
         problems.check(() -> TopicFilter.of(call.filter));
         problems.throwIfAny();
         TopicFilter filter = TopicFilter.of(call.filter);

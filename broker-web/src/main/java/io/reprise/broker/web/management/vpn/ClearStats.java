@@ -2,9 +2,9 @@ package io.reprise.broker.web.management.vpn;
 
 import io.reprise.broker.model.management.Statistic;
 import io.reprise.broker.web.broker.EngineResource;
-import io.reprise.broker.web.management.ActionBody;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.SempAnswers;
 import jakarta.annotation.security.RolesAllowed;
@@ -27,7 +27,7 @@ public final class ClearStats extends EngineResource {
     @Path("action/msgVpns/{vpn}/clearStats")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response ofVpn(@BeanParam VpnCall call, InputStream json) {
-        ActionBody.requireEmpty(call.semp(), json);
+        JsonFields.requireEmptyBody(call.semp().uri(), json);
         broker().administration(call.vpn()).traffic().clearVpn();
         return SempAnswers.done(call.semp());
     }
@@ -36,7 +36,7 @@ public final class ClearStats extends EngineResource {
     @Path("action/msgVpns/{vpn}/{collection:queues|topicEndpoints}/{name}/clearStats")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response ofEndpoint(@BeanParam EndpointCall call, InputStream json) {
-        ActionBody.requireEmpty(call.semp(), json);
+        JsonFields.requireEmptyBody(call.semp().uri(), json);
         broker().administration(call.vpn()).traffic().clearEndpoint(call.kind(), call.name());
         return SempAnswers.done(call.semp());
     }

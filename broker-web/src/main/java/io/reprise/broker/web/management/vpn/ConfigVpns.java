@@ -10,9 +10,9 @@ import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.json.JsonText;
-import io.reprise.broker.web.management.ConfigBody;
 import io.reprise.broker.web.management.NewestVersion;
 import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.Columns;
@@ -93,8 +93,8 @@ public final class ConfigVpns extends EngineResource {
         SempCall call = vpns.semp();
         Problems problems = new Problems();
         ObjectQuery query = ObjectQuery.read(call, columns(call), problems);
-        ConfigBody body = new ConfigBody(JsonText.readObject(json), problems);
-        String name = body.required(VpnCall.VPN_NAME, "the name of the new VPN", VpnName::of);
+        JsonFields body = JsonFields.ofConfig(JsonText.readObject(json), problems);
+        String name = body.takeName(VpnCall.VPN_NAME, "the name of the new VPN", VpnName::of);
         VpnSettings settings = body.applyTo(VpnSettings.DEFAULTS, VpnSettings::with);
         problems.throwIfAny();
         return answer(query, call, broker().createVpn(VpnName.of(name), settings));
@@ -107,8 +107,8 @@ public final class ConfigVpns extends EngineResource {
     public Response replace(@BeanParam VpnCall call, InputStream json) {
         Problems problems = new Problems();
         ObjectQuery query = ObjectQuery.read(call.semp(), columns(call.semp()), problems);
-        VpnSettings settings = new ConfigBody(JsonText.readObject(json), problems)
-                .requireSame(VpnCall.VPN_NAME, call.vpn())
+        VpnSettings settings = JsonFields.ofConfig(JsonText.readObject(json), problems)
+                .takeSame(VpnCall.VPN_NAME, call.vpn())
                 .applyTo(VpnSettings.DEFAULTS, VpnSettings::with);
         problems.throwIfAny();
         return answer(query, call.semp(), NewestVersion.on(() -> replaceOrCreate(call, settings)));
@@ -141,8 +141,8 @@ public final class ConfigVpns extends EngineResource {
             VpnView view = vpn.vpn();
             Problems problems = new Problems();
             ObjectQuery query = ObjectQuery.read(call.semp(), columns(call.semp()), problems);
-            VpnSettings settings = new ConfigBody(body, problems)
-                    .requireSame(VpnCall.VPN_NAME, call.vpn())
+            VpnSettings settings = JsonFields.ofConfig(body, problems)
+                    .takeSame(VpnCall.VPN_NAME, call.vpn())
                     .applyTo(view.settings(), VpnSettings::with);
             problems.throwIfAny();
             preconditions(call).require(view.version());

@@ -4,9 +4,8 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.Cluster;
 import io.reprise.broker.web.broker.EngineResource;
-import io.reprise.broker.web.management.ActionBody;
 import io.reprise.broker.web.management.VpnCall;
-import io.reprise.broker.web.request.BodyFields;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.SempAnswers;
 import io.reprise.broker.web.semp.SempCall;
@@ -38,7 +37,7 @@ public final class HandoverResource extends EngineResource {
     @Path("action/msgVpns/{vpn}/handOver")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response handOver(@BeanParam VpnCall call, InputStream json) {
-        BodyFields fields = BodyFields.read(call.semp().uri(), json, Set.of(NODE_NAME));
+        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(NODE_NAME));
         String allowed = "the name of a member of the cluster";
         fields.require(NODE_NAME, allowed);
         String node = fields.text(NODE_NAME, allowed).orElse("");
@@ -56,7 +55,7 @@ public final class HandoverResource extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
     public Response rebalance(@Context UriInfo uri, @Context Request request, InputStream json) {
         SempCall call = new SempCall(request.getMethod(), uri);
-        ActionBody.requireEmpty(call, json);
+        JsonFields.requireEmptyBody(call.uri(), json);
         List<Cluster.Move> moves =
                 broker().cluster().handovers().map(Cluster.Handovers::rebalance).orElse(List.of());
         return SempAnswers.done(

@@ -5,7 +5,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.LogDamage;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.VpnCall;
-import io.reprise.broker.web.request.BodyFields;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.SempAnswers;
 import jakarta.annotation.security.RolesAllowed;
@@ -34,7 +34,7 @@ public final class RepairResource extends EngineResource {
     @Path("action/msgVpns/{vpn}/repairLog")
     @RolesAllowed(Roles.ADMIN)
     public Response repair(@BeanParam VpnCall call, InputStream json) {
-        BodyFields fields = BodyFields.read(call.semp().uri(), json, Set.of(DRY_RUN, ACCEPT_LOSS));
+        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(DRY_RUN, ACCEPT_LOSS));
         boolean dryRun = fields.flag(DRY_RUN).orElse(false);
         boolean accepted = fields.flag(ACCEPT_LOSS).orElse(false);
         fields.problems().throwIfAny();

@@ -6,9 +6,9 @@ import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.management.Transactions;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.web.broker.EngineResource;
-import io.reprise.broker.web.management.ActionBody;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
+import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.ListQuery;
@@ -83,7 +83,7 @@ public final class TransactionResource extends EngineResource {
             @PathParam("xid") String xid,
             @PathParam("action") String action,
             InputStream json) {
-        ActionBody.requireEmpty(call.semp(), json);
+        JsonFields.requireEmptyBody(call.semp().uri(), json);
         BranchId branch = BranchId.parse(xid);
         switch (action) {
             case "commit" -> transactions(call).commit(branch);
