@@ -2,28 +2,20 @@ package io.reprise.broker.engine.store;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.json.StrictJson;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.settings.AttributeValues;
 import jakarta.json.Json;
 import jakarta.json.JsonBuilderFactory;
-import jakarta.json.JsonNumber;
-import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
-import jakarta.json.JsonReader;
-import jakarta.json.JsonReaderFactory;
-import jakarta.json.JsonString;
-import jakarta.json.JsonValue;
-import java.io.StringReader;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Settings of an endpoint, a replay log, a VPN or an object of it as their row holds them: the JSON object of the management API. */
 public final class SettingsJson {
     /** Made once: to find the provider takes longer than to write an object. */
     private static final JsonBuilderFactory BUILDERS = Json.createBuilderFactory(Map.of());
-
-    private static final JsonReaderFactory READERS = Json.createReaderFactory(Map.of());
 
     private SettingsJson() {}
 
@@ -81,22 +73,7 @@ public final class SettingsJson {
         return defaults.with(values(json));
     }
 
-    private static Map<String, Object> values(String json) {
-        Map<String, Object> values = new LinkedHashMap<>();
-        try (JsonReader reader = READERS.createReader(new StringReader(json))) {
-            JsonObject object = reader.readObject();
-            object.forEach((name, value) -> values.put(name, plain(value)));
-        }
-        return values;
-    }
-
-    private static Object plain(JsonValue value) {
-        if (value instanceof JsonNumber number) {
-            return number.longValue();
-        }
-        if (value instanceof JsonString text) {
-            return text.getString();
-        }
-        return value == JsonValue.TRUE;
+    private static Map<String, @Nullable Object> values(String json) {
+        return StrictJson.toMap(StrictJson.parseTrusted(json));
     }
 }

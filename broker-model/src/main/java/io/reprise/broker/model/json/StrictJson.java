@@ -65,13 +65,16 @@ public final class StrictJson {
      * @throws BrokerException PARSE_ERROR if they hold anything else
      */
     public static JsonObject parse(byte[] utf8, String what) {
+        return parse(decode(utf8, what), what);
+    }
+
+    /** @throws BrokerException PARSE_ERROR if the bytes are not UTF-8 */
+    public static String decode(byte[] utf8, String what) {
         try {
-            return parse(
-                    StandardCharsets.UTF_8
-                            .newDecoder()
-                            .decode(ByteBuffer.wrap(utf8))
-                            .toString(),
-                    what);
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(utf8))
+                    .toString();
         } catch (CharacterCodingException notUtf8) {
             throw unreadable(what, "it is not UTF-8");
         }
@@ -83,7 +86,7 @@ public final class StrictJson {
         String json = text.startsWith("\uFEFF") ? text.substring(1) : text;
         try {
             requireOneObject(json, what);
-            return readOnce(json);
+            return parseTrusted(json);
         } catch (BrokerException refusal) {
             throw refusal;
         } catch (JsonParsingException malformed) {
@@ -134,7 +137,8 @@ public final class StrictJson {
         }
     }
 
-    private static JsonObject readOnce(String text) {
+    /** Parses an object that the broker wrote itself, in one pass. Failures are the parser's own exceptions. */
+    public static JsonObject parseTrusted(String text) {
         try (JsonReader reader = READERS.createReader(new StringReader(text))) {
             return reader.readObject();
         }

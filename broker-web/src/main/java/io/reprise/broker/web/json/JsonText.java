@@ -13,8 +13,6 @@ import jakarta.json.stream.JsonGenerator;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringWriter;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -29,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 public final class JsonText {
     private static final int MAX_BYTES = 1 << 20;
     private static final String BODY = "the request's body";
-    private static final String NOT_UTF8 = "it is not UTF-8";
     private static final JsonBuilderFactory BUILDERS = Json.createBuilderFactory(Map.of());
 
     private static final JsonWriterFactory LINES =
@@ -43,7 +40,7 @@ public final class JsonText {
      * @throws BrokerException PARSE_ERROR if it holds anything else
      */
     public static Map<String, @Nullable Object> readObject(InputStream in) {
-        String text = readText(in);
+        String text = StrictJson.decode(readBytes(in, MAX_BYTES), BODY);
         return text.isBlank() ? new LinkedHashMap<>() : StrictJson.toMap(StrictJson.parse(text, BODY));
     }
 
@@ -59,10 +56,10 @@ public final class JsonText {
     /** The one value that the bytes hold; empty if they are no JSON, or too deep. */
     public static Optional<JsonValue> valueOf(byte[] utf8) {
         try {
-            String inObject = "{\"value\":" + decode(utf8) + "}";
+            String inObject = "{\"value\":" + StrictJson.decode(utf8, BODY) + "}";
             JsonObject read = StrictJson.parse(inObject, BODY);
             return Optional.ofNullable(read.get("value")).filter(value -> read.size() == 1);
-        } catch (CharacterCodingException | BrokerException otherText) {
+        } catch (BrokerException otherText) {
             return Optional.empty();
         }
     }
@@ -94,14 +91,6 @@ public final class JsonText {
         return BUILDERS.createArrayBuilder(values).build().toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    private static String readText(InputStream in) {
-        try {
-            return decode(readBytes(in, MAX_BYTES));
-        } catch (CharacterCodingException notUtf8) {
-            throw StrictJson.unreadable(BODY, NOT_UTF8);
-        }
-    }
-
     /**
      * All that the stream holds.
      *
@@ -121,9 +110,5 @@ public final class JsonText {
         } catch (IOException brokenOff) {
             throw StrictJson.unreadable(BODY, "it is incomplete");
         }
-    }
-
-    private static String decode(byte[] utf8) throws CharacterCodingException {
-        return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(utf8)).toString();
     }
 }

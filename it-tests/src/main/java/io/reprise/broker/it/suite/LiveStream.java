@@ -1,5 +1,6 @@
 package io.reprise.broker.it.suite;
 
+import io.reprise.broker.model.json.StrictJson;
 import jakarta.json.JsonObject;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -40,7 +41,7 @@ public final class LiveStream implements Flow.Subscriber<String>, AutoCloseable 
      */
     public record Event(String name, String id, String data) {
         public JsonObject json() {
-            return JsonText.object(data);
+            return StrictJson.parseTrusted(data);
         }
 
         /** Such as {@code UPDATE 142}; of a status its name. */

@@ -1,5 +1,6 @@
 package io.reprise.broker.it.suite;
 
+import io.reprise.broker.model.json.StrictJson;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -76,7 +77,7 @@ public final class SubjectClient {
                 throw new IllegalStateException(
                         path + " was answered " + response.statusCode() + ": " + response.body());
             }
-            return JsonText.object(response.body());
+            return StrictJson.parseTrusted(response.body());
         } catch (IOException failure) {
             throw new UncheckedIOException(method + " " + request.uri() + ": " + failure, failure);
         } catch (InterruptedException interrupted) {
