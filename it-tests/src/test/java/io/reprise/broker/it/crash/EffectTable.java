@@ -2,6 +2,8 @@ package io.reprise.broker.it.crash;
 
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -32,6 +34,15 @@ public class EffectTable {
 
     @Resource(lookup = "java:jboss/datasources/CrashLast")
     private DataSource lastResource;
+
+    /** Adds the row for a delivery to a bean. */
+    void add(Message delivered, String step) {
+        try {
+            add(LoadMessage.of(delivered), step, delivered.getIntProperty("JMSXDeliveryCount"));
+        } catch (JMSException failure) {
+            throw new IllegalStateException(failure);
+        }
+    }
 
     void add(LoadMessage message, String step, int deliveries) {
         DataSource source = message.lastResource() ? lastResource : twoPhase;

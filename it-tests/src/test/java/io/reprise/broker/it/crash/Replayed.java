@@ -3,7 +3,6 @@ package io.reprise.broker.it.crash;
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
 import jakarta.inject.Inject;
-import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import java.nio.file.Files;
@@ -27,11 +26,7 @@ public class Replayed implements MessageListener {
 
     @Override
     public void onMessage(Message message) {
-        try {
-            effects.add(LoadMessage.of(message), STEP, message.getIntProperty("JMSXDeliveryCount"));
-        } catch (JMSException failure) {
-            throw new IllegalStateException(failure);
-        }
+        effects.add(message, STEP);
         if (!Files.exists(LoadFolder.finishing())) {
             LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
         }
