@@ -4,6 +4,7 @@ import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.live.LiveStore;
+import io.reprise.broker.engine.redelivery.RollbackDelays;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitTicket;
