@@ -66,15 +66,7 @@ final class Content {
         int from = slot.body().offset();
         int to = from + slot.body().length();
         boolean atHand = body != null && slot.body().upload() == null && to > from && to <= body.length;
-        return new Content(
-                slot.msgId(),
-                !slot.direct(),
-                slot.subject(),
-                slot.spooledTimeMillis(),
-                slot.senderExpirationMillis(),
-                slot.sizeBytes(),
-                atHand ? Arrays.copyOfRange(body, from, to) : null,
-                null);
+        return stored(slot, atHand ? Arrays.copyOfRange(body, from, to) : null);
     }
 
     /** Of a message that is in memory only, so far. */
@@ -82,8 +74,7 @@ final class Content {
         return new Content(0, false, position, takenInMillis, expirationMillis, message.sizeBytes(), null, message);
     }
 
-    private static Content stored(StoredContent stored) {
-        MessageSlot slot = stored.slot();
+    private static Content stored(MessageSlot slot, byte @Nullable [] encoded) {
         return new Content(
                 slot.msgId(),
                 !slot.direct(),
@@ -91,13 +82,13 @@ final class Content {
                 slot.spooledTimeMillis(),
                 slot.senderExpirationMillis(),
                 slot.sizeBytes(),
-                stored.content(),
+                encoded,
                 null);
     }
 
     /** Wraps what a {@link MessageReader} returned. */
     static @Nullable Content of(@Nullable StoredContent stored) {
-        return stored == null ? null : stored(stored);
+        return stored == null ? null : stored(stored.slot(), stored.content());
     }
 
     boolean isGuaranteed() {

@@ -30,10 +30,6 @@ final class DefinitionEntry {
         json.forEach((name, value) -> rest.put(String.valueOf(name), value));
     }
 
-    String where() {
-        return where;
-    }
-
     /** Whether nothing was wrong with it so far. */
     boolean isSound() {
         return sound;

@@ -85,12 +85,8 @@ final class BranchDecision {
         settleIfHeuristic(branch, outcome);
         if (outcome instanceof Stored || (isUnknownBranch(outcome) && triedBefore)) {
             branch.settle(BranchState.COMMITTED);
-        } else if (isUnknownBranch(outcome)) {
-            branch.settle(BranchState.OUTCOME_UNKNOWN);
-            throw XaFailure.of(XAException.XAER_NOTA, branch.id(), outcome);
         } else {
-            branch.undecided(BranchState.PREPARED);
-            throw XaFailure.of(XAException.XAER_RMFAIL, branch.id(), outcome);
+            throw notDecided(branch, outcome);
         }
     }
 
@@ -115,6 +111,16 @@ final class BranchDecision {
         return ask(vpn -> vpn.forgetHeuristic(xid));
     }
 
+    /** Records that the decision on a prepared branch was not stored, and returns the exception to report. */
+    private static XAException notDecided(Branch branch, CommitOutcome outcome) {
+        if (isUnknownBranch(outcome)) {
+            branch.settle(BranchState.OUTCOME_UNKNOWN);
+            return XaFailure.of(XAException.XAER_NOTA, branch.id(), outcome);
+        }
+        branch.undecided(BranchState.PREPARED);
+        return XaFailure.of(XAException.XAER_RMFAIL, branch.id(), outcome);
+    }
+
     private static void settleIfHeuristic(Branch branch, CommitOutcome outcome) throws XAException {
         XAException heuristic = XaFailure.heuristic(branch.id(), outcome);
         if (heuristic != null) {
@@ -129,12 +135,8 @@ final class BranchDecision {
         settleIfHeuristic(branch, outcome);
         if (outcome instanceof Stored) {
             branch.settle(BranchState.ROLLED_BACK);
-        } else if (isUnknownBranch(outcome)) {
-            branch.settle(BranchState.OUTCOME_UNKNOWN);
-            throw XaFailure.of(XAException.XAER_NOTA, branch.id(), outcome);
         } else {
-            branch.undecided(BranchState.PREPARED);
-            throw XaFailure.of(XAException.XAER_RMFAIL, branch.id(), outcome);
+            throw notDecided(branch, outcome);
         }
     }
 

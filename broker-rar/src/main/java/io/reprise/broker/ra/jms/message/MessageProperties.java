@@ -82,11 +82,6 @@ final class MessageProperties {
         received = null;
     }
 
-    @Nullable
-    ReceivedFacts received() {
-        return received;
-    }
-
     /** The user's properties for a stored message, which the caller gives away: those of this broker are fields of the message. */
     Map<String, Object> toStore() {
         shared = true;
