@@ -14,7 +14,7 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.reprise.broker.model.vpn.ThreadPools;
+import io.reprise.broker.model.spi.ThreadPools;
 import jakarta.ejb.Singleton;
 import java.time.Instant;
 import java.util.Date;

@@ -2,8 +2,8 @@ package io.reprise.broker.web;
 
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
-import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.Redelivery;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.vpn.VpnName;
 import io.reprise.broker.web.settings.WebSettings;
 import jakarta.servlet.ServletException;
@@ -78,7 +78,7 @@ public final class HttpServer implements BeforeEachCallback, AfterEachCallback {
     public void afterEach(ExtensionContext context) throws ServletException {
         try (engine) {
             // Consumers outlive their engine. Streams end with it, soon enough for the default limit.
-            boolean hasConsumers = spy().calls(Redelivery.class, "bind").anyMatch(Call::hasReturned);
+            boolean hasConsumers = spy().calls(RedeliverySpi.class, "bindFlow").anyMatch(Call::hasReturned);
             if (hasConsumers || context.getExecutionException().isPresent()) {
                 deployment().close();
             } else {
@@ -122,7 +122,7 @@ public final class HttpServer implements BeforeEachCallback, AfterEachCallback {
         return engine.spy();
     }
 
-    public Broker broker() {
+    public BrokerSpi broker() {
         return engine.broker();
     }
 

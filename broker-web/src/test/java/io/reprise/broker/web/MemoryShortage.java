@@ -6,14 +6,14 @@ import io.reprise.broker.model.memory.MemoryAccount;
 import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.model.memory.SharedBytes;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 
 /** Exceeds a broker's memory budget until it is closed, so that every client that holds anything is shed. */
 public final class MemoryShortage implements AutoCloseable {
     private final MemoryAccount account;
     private final SharedBytes everything;
 
-    public MemoryShortage(Broker broker) {
+    public MemoryShortage(BrokerSpi broker) {
         MemoryBudget budget = MemoryBudget.of(broker);
         account = budget.open(MemoryUse.LIVE, reason -> {});
         everything = new SharedBytes(2 * budget.limitBytes());
@@ -21,7 +21,7 @@ public final class MemoryShortage implements AutoCloseable {
     }
 
     /** Waits until clients hold memory of this use, and sheds them. */
-    public static void shed(Broker broker, MemoryUse use) {
+    public static void shed(BrokerSpi broker, MemoryUse use) {
         MemoryBudget budget = MemoryBudget.of(broker);
         await().until(() -> budget.usedBytes(use) > 0);
         await().until(() -> {

@@ -8,13 +8,13 @@ import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.ReplayLogAdministration;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.replay.ReplayLog;
-import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.model.vpn.Redelivery;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.RedeliverySpi;
+import io.reprise.broker.model.spi.RoutingSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Replay;
-import io.reprise.broker.model.vpn.Routing;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Collection;
@@ -32,16 +32,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Spy {
     private static final Set<Class<?>> DECORATED = Set.of(
-            MessageVpn.class,
-            VpnAdministration.class,
+            VpnSpi.class,
+            AdministrationSpi.class,
             Flow.class,
             DeliverySession.class,
             LiveSubjects.class,
             LiveSubscription.class,
             EndpointMessages.class,
             Replay.class,
-            Routing.class,
-            Redelivery.class,
+            RoutingSpi.class,
+            RedeliverySpi.class,
             VpnEndpoints.class,
             ReplayLogAdministration.class,
             ReplayLog.class);

@@ -3,6 +3,7 @@ package io.reprise.broker.web;
 import io.reprise.broker.engine.vpn.InMemoryBroker;
 import io.reprise.broker.engine.vpn.InMemoryCluster;
 import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.live.LiveSubjects;
@@ -13,11 +14,13 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.HealthCheck;
-import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.vpn.Replay;
 import io.reprise.broker.web.request.PayloadType;
 import java.time.Duration;
@@ -39,9 +42,9 @@ public final class TestEngine implements AutoCloseable {
 
     private final Spy spy = new Spy();
     private final AtomicReference<Instant> now;
-    private final Broker broker;
+    private final BrokerSpi broker;
     private final Runnable stop;
-    private final Broker observed;
+    private final BrokerSpi observed;
 
     public TestEngine() {
         this(HttpServer.NOW);
@@ -65,12 +68,12 @@ public final class TestEngine implements AutoCloseable {
         observed = observe(broker);
     }
 
-    private Broker observe(Broker target) {
+    private BrokerSpi observe(BrokerSpi target) {
         target.reportHealth(new HealthCheck("adapter", true, "works"));
-        return spy.decorate(Broker.class, target);
+        return spy.decorate(BrokerSpi.class, target);
     }
 
-    public Broker observed() {
+    public BrokerSpi observed() {
         return observed;
     }
 
@@ -78,13 +81,18 @@ public final class TestEngine implements AutoCloseable {
         return spy;
     }
 
-    public Broker broker() {
+    public BrokerSpi broker() {
         return broker;
+    }
+
+    /** Returns the broker as an application sees it. */
+    public Broker api() {
+        return new BrokerAdapter(broker);
     }
 
     /** The default VPN. */
     public VpnAdministration vpn() {
-        return broker().administration(Broker.DEFAULT_VPN);
+        return api().administration(Broker.DEFAULT_VPN);
     }
 
     public Instant now() {
@@ -131,7 +139,7 @@ public final class TestEngine implements AutoCloseable {
 
     /** The guaranteed messages that the code under test submitted, whether or not they were stored. */
     public List<Message> published() {
-        return spy.calls(MessageVpn.class, "commit", "submit")
+        return spy.calls(VpnSpi.class, "commit", "submit")
                 .flatMap(call -> call.argument(WorkUnit.class).publishes().stream())
                 .toList();
     }
@@ -164,18 +172,18 @@ public final class TestEngine implements AutoCloseable {
 
     /** Makes commits end with the given outcome, without reaching the engine. */
     public void failCommits(CommitOutcome outcome) {
-        spy.intercept(MessageVpn.class, "commit", call -> outcome);
-        spy.intercept(MessageVpn.class, "submit", call -> PendingOutcome.of(outcome));
+        spy.intercept(VpnSpi.class, "commit", call -> outcome);
+        spy.intercept(VpnSpi.class, "submit", call -> PendingOutcome.of(outcome));
     }
 
     public void restoreCommits() {
-        spy.restore(MessageVpn.class, "commit", "submit");
+        spy.restore(VpnSpi.class, "commit", "submit");
     }
 
-    /** Runs a competing change just before the next call of a {@link VpnAdministration} method. */
+    /** Runs a competing change just before the next call of a {@link AdministrationSpi} method. */
     public void beforeNext(String method, Runnable change) {
-        spy.intercept(VpnAdministration.class, method, call -> {
-            spy.restore(VpnAdministration.class, method);
+        spy.intercept(AdministrationSpi.class, method, call -> {
+            spy.restore(AdministrationSpi.class, method);
             change.run();
             return call.proceed();
         });
@@ -184,7 +192,7 @@ public final class TestEngine implements AutoCloseable {
     /** Hides a health check, as if its component had never started. */
     public void hideHealth(String name) {
         spy.intercept(
-                Broker.class,
+                BrokerSpi.class,
                 "health",
                 call -> broker().health().stream()
                         .filter(check -> !check.name().equals(name))

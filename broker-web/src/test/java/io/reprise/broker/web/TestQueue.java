@@ -13,8 +13,8 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.model.vpn.Redelivery;
+import io.reprise.broker.model.spi.RedeliverySpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +70,7 @@ public final class TestQueue {
     /** The successful binds. */
     public List<BindRequest> binds() {
         return engine.spy()
-                .calls(Redelivery.class, "bind")
+                .calls(RedeliverySpi.class, "bindFlow")
                 .filter(Call::hasReturned)
                 .map(call -> call.argument(BindRequest.class))
                 .toList();
@@ -95,7 +95,7 @@ public final class TestQueue {
         Set<Object> closed = new HashSet<>();
         return engine.spy()
                 .calls()
-                .filter(call -> call.target() instanceof MessageVpn || call.target() instanceof DeliverySession)
+                .filter(call -> call.target() instanceof VpnSpi || call.target() instanceof DeliverySession)
                 .filter(Call::hasReturned)
                 .filter(call -> !call.name().equals("close") || closed.add(call.target()))
                 .flatMap(TestQueue::eventsOf)

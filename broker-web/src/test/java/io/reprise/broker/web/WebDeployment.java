@@ -2,8 +2,8 @@ package io.reprise.broker.web;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.BrokerLocator;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.web.application.RepriseApplication;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.console.SessionFilter;
@@ -70,10 +70,10 @@ final class WebDeployment implements AutoCloseable {
 
     WebDeployment(WebSettings settings) throws ServletException {
         this.settings = settings;
-        inject("lifecycle", broker -> (BrokerLocator) () -> broker);
-        inject("routing", Broker::routing);
-        inject("replay", Broker::replay);
-        inject("redelivery", Broker::redelivery);
+        inject("lifecycle", broker -> (EngineLocator) () -> broker);
+        inject("routing", BrokerSpi::routing);
+        inject("replay", BrokerSpi::replay);
+        inject("redelivery", BrokerSpi::redelivery);
         PathHandler paths = Handlers.path();
         server = Undertow.builder()
                 .addHttpListener(0, "localhost")
@@ -129,7 +129,7 @@ final class WebDeployment implements AutoCloseable {
     }
 
     /** Fills an EJB field as the server does, with a proxy for the current engine's singleton. */
-    private void inject(String name, Function<Broker, Object> singleton) throws ServletException {
+    private void inject(String name, Function<BrokerSpi, Object> singleton) throws ServletException {
         try {
             Field field = EngineResource.class.getDeclaredField(name);
             field.setAccessible(true);
@@ -152,7 +152,7 @@ final class WebDeployment implements AutoCloseable {
         return current == null ? HttpServer.NOW : current.now();
     }
 
-    private Broker broker() {
+    private BrokerSpi broker() {
         TestEngine current = engine;
         if (current == null) {
             throw new BrokerException(ErrorCode.VPN_DOWN, "the broker is not running in this server");

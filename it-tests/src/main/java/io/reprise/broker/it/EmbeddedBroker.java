@@ -8,6 +8,7 @@ import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.Credentials;
+import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.definition.DefinitionProblem;
 import io.reprise.broker.model.definition.DefinitionsDocument;
 import io.reprise.broker.model.definition.DefinitionsReader;
@@ -20,6 +21,7 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.wire.ListenerView;
@@ -58,11 +60,11 @@ public final class EmbeddedBroker implements AutoCloseable {
     private static final Duration DRAIN = Duration.ofSeconds(5);
 
     private final EmbeddedThreads threads;
-    private final Broker broker;
+    private final BrokerSpi broker;
     private final Map<String, String> passwords = new ConcurrentHashMap<>();
     private @Nullable WireServer listeners;
 
-    private EmbeddedBroker(EmbeddedThreads threads, Broker broker) {
+    private EmbeddedBroker(EmbeddedThreads threads, BrokerSpi broker) {
         this.threads = threads;
         this.broker = broker;
     }
@@ -94,7 +96,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         EmbeddedThreads threads = EmbeddedThreads.start();
         boolean done = false;
         try {
-            Broker broker = EngineBroker.open(
+            BrokerSpi broker = EngineBroker.open(
                     () -> Database.connect(jdbcUrl, user, password, DatabaseOptions.from(configuration)),
                     threads.forEngine(),
                     EngineSettings.from(
@@ -250,12 +252,12 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     /** What administrators do to the default VPN. */
     public VpnAdministration administration() {
-        return broker.administration(Broker.DEFAULT_VPN);
+        return broker().administration(Broker.DEFAULT_VPN);
     }
 
-    /** The broker itself, as the seam shows it. */
+    /** Returns the broker with all its VPNs. */
     public Broker broker() {
-        return broker;
+        return new BrokerAdapter(broker);
     }
 
     /** Ends it: what is under way gets some seconds. A second call does nothing. */

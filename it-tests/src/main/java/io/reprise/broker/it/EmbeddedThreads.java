@@ -1,7 +1,7 @@
 package io.reprise.broker.it;
 
 import io.reprise.broker.engine.vpn.EngineThreads;
-import io.reprise.broker.model.vpn.ThreadPools;
+import io.reprise.broker.model.spi.ThreadPools;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

@@ -1,13 +1,19 @@
 package io.reprise.broker.engine.change;
 
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.CHANGE;
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
+
 import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.VpnDefinition;
+import io.reprise.broker.model.forwarding.Forwarded;
 
 /** The steps of an export or import that run at the owner of one VPN. They block for its committer. */
 public interface VpnDefinitions {
+    @Forwarded(QUERY)
     VpnDefinition export();
 
     /** Plans an import without changing anything. */
+    @Forwarded(QUERY)
     VpnImportPlan plan(VpnDefinition wanted, ImportOptions options);
 
     /**
@@ -16,6 +22,7 @@ public interface VpnDefinitions {
      * @param isNew whether the plan was made before the VPN was created
      * @throws io.reprise.broker.model.error.BrokerException {@code VERSION_CONFLICT} if the plan is out of date
      */
+    @Forwarded(CHANGE)
     void apply(VpnDefinition wanted, ImportOptions options, VpnImportPlan plan, boolean isNew);
 
     /** Provides the steps for each VPN. */

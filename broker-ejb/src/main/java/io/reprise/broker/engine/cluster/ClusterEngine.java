@@ -1,9 +1,9 @@
 package io.reprise.broker.engine.cluster;
 
 import io.reprise.broker.engine.owner.OwnerDirectory;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 public interface ClusterEngine {
 
     /** Returns the engine without routing. */
-    Broker local();
+    BrokerSpi local();
 
     /** Returns a connection to the local engine without checking access. Each of its calls does that. */
-    MessageVpn connection(Caller caller);
+    VpnSpi connection(Caller caller);
 
     /** Returns null unless this node owns the VPN, and has opened it or found it damaged. */
     @Nullable

@@ -1,13 +1,13 @@
 package io.reprise.broker.engine.cluster;
 
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 
 /** Creates a service's handlers for each new link. Neither method may block or send. */
 public interface LinkService {
     ServiceId id();
 
     /** @param local this node's engine, without routing */
-    LinkHandler atOwner(Link link, Broker local);
+    LinkHandler atOwner(Link link, BrokerSpi local);
 
     default LinkHandler atCaller(Link link) {
         return LinkHandler.NONE;

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.cluster;
 
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -23,7 +23,7 @@ public interface Routes {
     Link link(String vpnName);
 
     /** Returns this node's engine, without routing. */
-    Broker local();
+    BrokerSpi local();
 
     /** Returns an executor for work that may block. It starts threads as needed. */
     Executor workers();

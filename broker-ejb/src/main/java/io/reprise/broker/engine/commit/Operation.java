@@ -2,7 +2,7 @@ package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
-import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.PendingOutcomeSpi;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Something put to the committer, on its way QUEUED → TAKEN → SETTLED [LOG.md L5]. The caller's thread makes and awaits it,
  * the committer takes and settles it; its state is one atomic.
  */
-public abstract class Operation implements PendingOutcome {
+public abstract class Operation implements PendingOutcomeSpi {
     private final AtomicReference<OperationState> state = new AtomicReference<>(OperationState.QUEUED);
     private final long timeoutNanos;
     private volatile @Nullable CommitOutcome outcome;

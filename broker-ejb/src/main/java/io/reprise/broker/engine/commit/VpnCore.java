@@ -25,7 +25,6 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.memory.MemoryAccount;
 import io.reprise.broker.model.memory.MemoryBudget;
-import io.reprise.broker.model.memory.MemoryHolder;
 import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
@@ -137,8 +136,8 @@ public final class VpnCore {
     }
 
     /** Opens the account of a cache that lasts as long as this core. */
-    public MemoryAccount openCache(MemoryHolder holder) {
-        MemoryAccount account = memory.open(MemoryUse.CACHE, holder);
+    public MemoryAccount openCache(Consumer<String> shed) {
+        MemoryAccount account = memory.open(MemoryUse.CACHE, shed);
         caches.add(account);
         return account;
     }

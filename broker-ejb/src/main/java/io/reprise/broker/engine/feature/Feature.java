@@ -48,6 +48,9 @@ public abstract class Feature<T> {
         }
         try {
             return type.getMethod(method.getName(), method.getParameterTypes()).invoke(host().router(type), arguments);
+        } catch (NoSuchMethodException onlyInThePublicView) {
+            // Such a method is an adapter, whose own call of the internal view is routed.
+            return here.call();
         } catch (InvocationTargetException e) {
             throw e.getCause() instanceof Exception failure ? failure : e;
         }

@@ -2,8 +2,12 @@ package io.reprise.broker.engine.feature;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.vpn.BrokerLocator;
+import io.reprise.broker.model.spi.EngineLocator;
+import io.reprise.broker.model.spi.RedeliverySpi;
+import io.reprise.broker.model.spi.RoutingSpi;
+import io.reprise.broker.model.spi.Singletons;
 import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.Replay;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** Connects the running singletons with the VPNs that this server owns; either may start first. Thread-safe. */
-public final class FeatureHost {
+public final class FeatureHost implements Singletons {
     private final Function<String, LocalVpn> vpns;
     private final Map<Class<?>, Object> references = new ConcurrentHashMap<>();
     private final Map<Class<?>, Object> instances = new ConcurrentHashMap<>();
@@ -25,8 +29,8 @@ public final class FeatureHost {
     }
 
     /** Returns the host of the engine that the start-up singleton created. */
-    public static FeatureHost of(BrokerLocator lifecycle) {
-        return lifecycle.broker().shared(FeatureHost.class, () -> {
+    public static FeatureHost of(EngineLocator lifecycle) {
+        return lifecycle.engine().shared(FeatureHost.class, () -> {
             throw new IllegalStateException("The broker has no engine");
         });
     }
@@ -38,6 +42,21 @@ public final class FeatureHost {
 
     public CallScope scope(Caller caller, LocalVpn vpn) {
         return new CallScope(this, caller, vpn, vpn.accesses().of(caller.client()));
+    }
+
+    @Override
+    public RoutingSpi routing() {
+        return reference(RoutingSpi.class);
+    }
+
+    @Override
+    public Replay replay() {
+        return reference(Replay.class);
+    }
+
+    @Override
+    public RedeliverySpi redelivery() {
+        return reference(RedeliverySpi.class);
     }
 
     /** Returns a singleton as other modules call it: through the container, while there is one. */
@@ -73,7 +92,8 @@ public final class FeatureHost {
         Object found = singletons.get(type);
         if (found == null) {
             throw new BrokerException(
-                    ErrorCode.VPN_STARTING, "The " + type.getSimpleName() + " singleton has not started");
+                    ErrorCode.VPN_STARTING,
+                    "The " + type.getSimpleName().replace("Spi", "") + " singleton has not started");
         }
         return type.cast(found);
     }

@@ -9,10 +9,13 @@ import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.store.LibraryLogFilter;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineThreads;
+import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.definition.OnConflict;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.EngineLocator;
+import io.reprise.broker.model.spi.ThreadPools;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.BrokerLocator;
-import io.reprise.broker.model.vpn.ThreadPools;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
@@ -38,11 +41,11 @@ import javax.sql.DataSource;
  */
 @Singleton
 @Startup
-@Local(BrokerLocator.class)
+@Local({EngineLocator.class, BrokerLocator.class})
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 @SuppressWarnings("NullAway.Init") // the container injects before it calls
-public class Lifecycle implements BrokerLocator {
+public class Lifecycle implements EngineLocator, BrokerLocator {
     @Resource(lookup = "java:jboss/datasources/RepriseDS")
     private DataSource dataSource;
 
@@ -51,7 +54,7 @@ public class Lifecycle implements BrokerLocator {
 
     private ThreadPools pools;
 
-    private Broker broker;
+    private BrokerSpi broker;
     private LibraryLogFilter logFilter;
 
     @PostConstruct
@@ -90,7 +93,12 @@ public class Lifecycle implements BrokerLocator {
     }
 
     @Override
-    public Broker broker() {
+    public BrokerSpi engine() {
         return broker;
+    }
+
+    @Override
+    public Broker broker() {
+        return new BrokerAdapter(broker);
     }
 }

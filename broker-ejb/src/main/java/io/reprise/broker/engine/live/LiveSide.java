@@ -18,7 +18,6 @@ import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveStatistics;
-import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.message.DeliveryMode;
@@ -38,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * The live side of a VPN for as long as this broker serves it [spec 1.5, 3; LOG.md L27, L28]: events go into an {@link Inbox}, one thread
  * at a time makes {@link LiveState} of them, and subscribers' own threads read what they are handed. Thread-safe.
  */
-public final class LiveSide implements LiveSubjects, LiveFeed {
+public final class LiveSide implements LiveFeed {
     /** The largest message any endpoint may take [spec 1.2]. */
     private static final int MAX_MESSAGE_BYTES = 30_000_000;
 
@@ -178,7 +177,6 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
 
     // ---- subscribers and publishers ----
 
-    @Override
     public LiveSubscription subscribe(LiveRequest request, Runnable ready) {
         return subscribe(request, ready, ClientTally.NOBODY);
     }
@@ -200,7 +198,6 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
         return stream;
     }
 
-    @Override
     public void publish(Message direct) {
         publish(direct, ClientTally.NOBODY);
     }
@@ -289,7 +286,6 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
 
     // ---- snapshots ----
 
-    @Override
     public Optional<LiveMessage> snapshot(TopicName subject) {
         requireServed();
         for (int attempt = 0; attempt < SNAPSHOT_ATTEMPTS; attempt++) {
@@ -326,7 +322,6 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
         return loop.ask(() -> state.snapshotView(subject));
     }
 
-    @Override
     public boolean deleteSnapshot(TopicName subject) {
         requireServed();
         boolean wasThere = loop.ask(() -> state.removeUnwritten(subject.text()));
@@ -380,7 +375,6 @@ public final class LiveSide implements LiveSubjects, LiveFeed {
         }
     }
 
-    @Override
     public LiveStatistics statistics() {
         return figures.with(counters, parts.store());
     }

@@ -141,6 +141,11 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
     }
 
     @Override
+    public boolean isClientAtFault() {
+        return true;
+    }
+
+    @Override
     public void shed(String reason) {
         breakOff("did not keep up: " + reason);
     }

@@ -178,6 +178,11 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     }
 
     @Override
+    public boolean isClientAtFault() {
+        return true;
+    }
+
+    @Override
     public void shed(String reason) {
         if (end(ErrorCode.BACK_PRESSURE, "did not keep up: " + reason)) {
             signal();

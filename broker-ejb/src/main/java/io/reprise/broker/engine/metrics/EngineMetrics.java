@@ -17,7 +17,7 @@ import io.reprise.broker.model.management.NodeView;
 import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.management.VpnStatistics;
 import io.reprise.broker.model.memory.MemoryBudget;
-import io.reprise.broker.model.vpn.ThreadFailures;
+import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.model.wire.WireRegistry;
 import java.io.IOException;
 import java.io.OutputStream;

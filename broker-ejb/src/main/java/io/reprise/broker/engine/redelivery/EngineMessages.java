@@ -13,12 +13,12 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.management.RetryResult;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.spi.MessagesSpi;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The messages of an endpoint of whoever serves the VPN now. Thread-safe; holds no state of its own. */
-final class EngineMessages implements EndpointMessages {
+final class EngineMessages implements MessagesSpi {
     private static final int PAGE = 1_000;
 
     private final CallScope scope;

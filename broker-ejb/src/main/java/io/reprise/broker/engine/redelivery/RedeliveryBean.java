@@ -1,7 +1,12 @@
 package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.feature.FeatureHost;
-import io.reprise.broker.model.vpn.BrokerLocator;
+import io.reprise.broker.model.compat.RedeliveryAdapter;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.spi.EngineLocator;
+import io.reprise.broker.model.spi.RedeliverySpi;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Redelivery;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -23,20 +28,27 @@ import jakarta.interceptor.InvocationContext;
 @Singleton(name = "Redelivery")
 @Startup
 @DependsOn("Lifecycle")
-@Local(Redelivery.class)
+@Local({Redelivery.class, RedeliverySpi.class})
+// A bean with two views has no JNDI name without an interface, so the released name is bound here.
+@EJB(name = Redelivery.JNDI_NAME, beanName = "Redelivery", beanInterface = Redelivery.class)
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)
 @SuppressWarnings("NullAway.Init") // injected by the container
-public class RedeliveryBean extends RedeliveryService {
+public class RedeliveryBean extends RedeliveryService implements Redelivery {
     @EJB
-    private BrokerLocator lifecycle;
+    private EngineLocator lifecycle;
 
     @Resource
     private SessionContext context;
 
     @PostConstruct
     void started() {
-        start(FeatureHost.of(lifecycle), context.getBusinessObject(Redelivery.class));
+        start(FeatureHost.of(lifecycle), context.getBusinessObject(RedeliverySpi.class));
+    }
+
+    @Override
+    public Flow bind(Caller caller, BindRequest request) {
+        return new RedeliveryAdapter(host()).bind(caller, request);
     }
 
     @AroundInvoke

@@ -12,14 +12,14 @@ import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.Redelivery;
 import java.util.List;
 
 /** The business methods and background work of {@link RedeliveryBean}, which also run without a container. */
-public class RedeliveryService extends Feature<Redelivery> implements Redelivery {
+public class RedeliveryService extends Feature<RedeliverySpi> implements RedeliverySpi {
     public RedeliveryService() {
-        super(Redelivery.class);
+        super(RedeliverySpi.class);
     }
 
     @Override
@@ -40,7 +40,7 @@ public class RedeliveryService extends Feature<Redelivery> implements Redelivery
     }
 
     @Override
-    public Flow bind(Caller caller, BindRequest request) {
+    public Flow bindFlow(Caller caller, BindRequest request) {
         CallScope scope = host().scope(caller);
         EndpointDispatch dispatch = scope.core().dispatchOf(ClientFlow.authorize(scope, request));
         ClientFlow flow = new ClientFlow(scope, dispatch, request);

@@ -18,8 +18,8 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.LoggedMessage;
-import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.replay.ReplayLogStatus;
+import io.reprise.broker.model.spi.ReplayLogSpi;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /** What a VPN's replay log holds, for administrators [spec 2.1]. Thread-safe; an object's calls go to the core that serves then. */
-final class EngineReplayLog implements ReplayLog {
+final class EngineReplayLog implements ReplayLogSpi {
     private static final int MAX_LIMIT = 1_000;
 
     private final CallScope scope;

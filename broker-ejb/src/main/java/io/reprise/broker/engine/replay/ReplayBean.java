@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.engine.feature.FeatureHost;
-import io.reprise.broker.model.vpn.BrokerLocator;
+import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.model.vpn.Replay;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -29,7 +29,7 @@ import jakarta.interceptor.InvocationContext;
 @SuppressWarnings("NullAway.Init") // injected by the container
 public class ReplayBean extends ReplayService {
     @EJB
-    private BrokerLocator lifecycle;
+    private EngineLocator lifecycle;
 
     @Resource
     private SessionContext context;

@@ -18,9 +18,9 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.EndpointView;
-import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.spi.EndpointsSpi;
+import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.model.vpn.Redelivery;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -30,10 +30,10 @@ import java.util.function.Function;
  * A VPN's durable endpoints under a caller's access rules. A client owns what it creates. Each change and its log entry are one
  * transaction [LOG.md L6]. Thread-safe.
  */
-public class EngineEndpoints implements VpnEndpoints {
-    protected final CallScope scope;
+final class EngineEndpoints implements EndpointsSpi {
+    private final CallScope scope;
 
-    protected EngineEndpoints(CallScope scope) {
+    EngineEndpoints(CallScope scope) {
         this.scope = scope;
     }
 
@@ -80,6 +80,11 @@ public class EngineEndpoints implements VpnEndpoints {
     }
 
     @Override
+    public void deleteEndpoint(EndpointKind kind, String name) {
+        deleteEndpoint(kind, name, -1);
+    }
+
+    @Override
     public void deleteEndpoint(EndpointKind kind, String name, long expectedVersion) {
         scope.requireWithoutReading(kind, name, Permission.DELETE);
         refuseTemporary(kind, name, "deleting");
@@ -111,7 +116,7 @@ public class EngineEndpoints implements VpnEndpoints {
     @Override
     public long purge(EndpointKind kind, String name) {
         return scope.host()
-                .instance(Redelivery.class)
+                .instance(RedeliverySpi.class)
                 .messages(scope.caller(), kind, name)
                 .delete("");
     }

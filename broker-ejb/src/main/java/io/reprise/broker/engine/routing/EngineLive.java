@@ -8,15 +8,15 @@ import io.reprise.broker.engine.live.Tap;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStatistics;
-import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.LiveTap;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.LiveSpi;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.Optional;
 
 /** The live side of whoever serves the VPN now. Thread-safe; holds no state of its own. */
-final class EngineLive implements LiveSubjects {
+final class EngineLive implements LiveSpi {
     private final CallScope scope;
     private final ClientTally client;
 

@@ -12,18 +12,12 @@ import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.consumer.RemoteConnection;
-import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.Flow;
-import io.reprise.broker.model.delivery.TemporaryEndpoint;
-import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveSubjects;
-import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
@@ -31,9 +25,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.model.vpn.Redelivery;
-import io.reprise.broker.model.vpn.Routing;
+import io.reprise.broker.model.spi.VpnSpi;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -42,7 +34,7 @@ import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
 /** A caller's connection to a VPN: checks its units of work and queues them in the current ownership epoch. Thread-safe. */
-public final class EngineVpn implements MessageVpn {
+public final class EngineVpn implements VpnSpi {
     private final CallScope scope;
     private final ClientTally client;
 
@@ -52,7 +44,7 @@ public final class EngineVpn implements MessageVpn {
     }
 
     @Override
-    public MessageVpn named(String clientName) {
+    public VpnSpi named(String clientName) {
         return new EngineVpn(scope, scope.statistics(clientName));
     }
 
@@ -223,21 +215,6 @@ public final class EngineVpn implements MessageVpn {
     }
 
     @Override
-    public Flow bind(BindRequest request) {
-        return scope.host().reference(Redelivery.class).bind(scope.caller(), request);
-    }
-
-    @Override
-    public TemporaryEndpoint createTemporary(TemporaryRequest request) {
-        return scope.host().reference(Routing.class).createTemporary(scope.caller(), request);
-    }
-
-    @Override
-    public Browse browse(EndpointKind kind, String endpointName, String selector) {
-        return scope.host().reference(Redelivery.class).browse(scope.caller(), kind, endpointName, selector);
-    }
-
-    @Override
     public Predicate<Message> selector(String selector) {
         if (selector.isBlank()) {
             return message -> true;
@@ -259,11 +236,6 @@ public final class EngineVpn implements MessageVpn {
     @Override
     public void requirePermission(EndpointKind kind, String endpointName, Permission wanted) {
         scope.require(kind, endpointName, wanted);
-    }
-
-    @Override
-    public EndpointAdministration endpoints() {
-        return new EngineEndpoints(scope);
     }
 
     @Override

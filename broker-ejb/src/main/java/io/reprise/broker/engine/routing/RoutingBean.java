@@ -1,7 +1,11 @@
 package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.feature.FeatureHost;
-import io.reprise.broker.model.vpn.BrokerLocator;
+import io.reprise.broker.model.compat.RoutingAdapter;
+import io.reprise.broker.model.spi.EngineLocator;
+import io.reprise.broker.model.spi.RoutingSpi;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.vpn.Routing;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -23,20 +27,27 @@ import jakarta.interceptor.InvocationContext;
 @Singleton(name = "Routing")
 @Startup
 @DependsOn("Lifecycle")
-@Local(Routing.class)
+@Local({Routing.class, RoutingSpi.class})
+// A bean with two views has no JNDI name without an interface, so the released name is bound here.
+@EJB(name = Routing.JNDI_NAME, beanName = "Routing", beanInterface = Routing.class)
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)
 @SuppressWarnings("NullAway.Init") // injected by the container
-public class RoutingBean extends RoutingService {
+public class RoutingBean extends RoutingService implements Routing {
     @EJB
-    private BrokerLocator lifecycle;
+    private EngineLocator lifecycle;
 
     @Resource
     private SessionContext context;
 
     @PostConstruct
     void started() {
-        start(FeatureHost.of(lifecycle), context.getBusinessObject(Routing.class));
+        start(FeatureHost.of(lifecycle), context.getBusinessObject(RoutingSpi.class));
+    }
+
+    @Override
+    public MessageVpn connect(Caller caller) {
+        return new RoutingAdapter(host()).connect(caller);
     }
 
     @AroundInvoke

@@ -11,17 +11,17 @@ import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.spi.RoutingSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.model.vpn.Routing;
 import java.util.List;
 import java.util.Set;
 
 /** The business methods and background work of {@link RoutingBean}, which also run without a container. */
-public class RoutingService extends Feature<Routing> implements Routing {
+public class RoutingService extends Feature<RoutingSpi> implements RoutingSpi {
     public RoutingService() {
-        super(Routing.class);
+        super(RoutingSpi.class);
     }
 
     @Override
@@ -30,7 +30,7 @@ public class RoutingService extends Feature<Routing> implements Routing {
     }
 
     @Override
-    public MessageVpn connect(Caller caller) {
+    public VpnSpi open(Caller caller) {
         CallScope scope = host().scope(caller);
         VpnEpoch epoch = scope.vpn().tenureOrNull();
         // The rules are unknown during recovery. Every later call checks them again.

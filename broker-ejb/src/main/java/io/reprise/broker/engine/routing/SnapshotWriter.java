@@ -12,6 +12,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.CommitOutcome.Unknown;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.PendingOutcomeSpi;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -104,7 +105,7 @@ final class SnapshotWriter {
     }
 
     /** Several batches: stored if all were. */
-    private record Together(List<PendingOutcome> batches) implements PendingOutcome {
+    private record Together(List<PendingOutcome> batches) implements PendingOutcomeSpi {
         @Override
         public CommitOutcome await() {
             int stored = 0;
@@ -118,6 +119,11 @@ final class SnapshotWriter {
                 }
             }
             return failure == null ? new Stored(0, stored) : failure;
+        }
+
+        @Override
+        public void whenDecided(Executor executor, Consumer<CommitOutcome> listener) {
+            whenSettled(executor, listener);
         }
 
         @Override

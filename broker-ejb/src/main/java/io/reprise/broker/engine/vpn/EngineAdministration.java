@@ -7,13 +7,12 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.DispatchCounters;
 import io.reprise.broker.engine.deliver.DispatchTotals;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.metrics.EngineTraffic;
 import io.reprise.broker.engine.metrics.ReplayLogFigures;
 import io.reprise.broker.engine.repair.DamagedVpn;
-import io.reprise.broker.engine.replay.CallerReplays;
-import io.reprise.broker.engine.routing.EngineEndpoints;
 import io.reprise.broker.engine.routing.EngineTransactions;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnFigures;
@@ -23,25 +22,18 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.management.ClientView;
-import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.FlowView;
 import io.reprise.broker.model.management.LogDamage;
 import io.reprise.broker.model.management.ReplayLogAdministration;
-import io.reprise.broker.model.management.ReplayLogSettings;
-import io.reprise.broker.model.management.ReplayLogView;
 import io.reprise.broker.model.management.Transactions;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnStatistics;
 import io.reprise.broker.model.management.VpnTraffic;
 import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.object.VpnObjects;
-import io.reprise.broker.model.replay.ReplayLog;
-import io.reprise.broker.model.replay.Replays;
 import io.reprise.broker.model.session.SessionRecords;
-import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.Redelivery;
 import io.reprise.broker.model.vpn.Replay;
 import java.util.List;
 import java.util.Map;
@@ -49,24 +41,20 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** A VPN as administrators see it. Thread-safe; reads go to concurrent maps, changes through the committer [LOG.md L6]. */
-final class EngineAdministration extends EngineEndpoints implements VpnAdministration {
+final class EngineAdministration implements AdministrationSpi {
+    private final CallScope scope;
     private final VpnLife life;
     private final Function<String, VpnView> stored;
 
     /** @param stored a VPN as the database has it, for while nobody serves it here */
     EngineAdministration(VpnLife life, Function<String, VpnView> stored, FeatureHost features) {
-        super(features.scope(Caller.management(life.vpn()), life));
+        this.scope = features.scope(Caller.management(life.vpn()), life);
         this.life = life;
         this.stored = stored;
     }
 
     private VpnCore core() {
         return life.tenure().core();
-    }
-
-    @Override
-    public String vpnName() {
-        return life.vpn();
     }
 
     @Override
@@ -81,11 +69,6 @@ final class EngineAdministration extends EngineEndpoints implements VpnAdministr
     public VpnView changeVpn(VpnSettings settings, long expectedVersion) {
         return ConfigurationDraft.committed(core(), draft -> new VpnSteps(draft).change(settings, expectedVersion))
                 .view();
-    }
-
-    @Override
-    public EndpointMessages messages(EndpointKind kind, String name) {
-        return scope.host().instance(Redelivery.class).messages(scope.caller(), kind, name);
     }
 
     @Override
@@ -123,59 +106,16 @@ final class EngineAdministration extends EngineEndpoints implements VpnAdministr
         return life.tenure().live().snapshotView(subject);
     }
 
-    @Override
-    public Replays replays() {
-        return new CallerReplays(scope.host().instance(Replay.class), scope.caller());
-    }
-
-    @Override
-    public Optional<ReplayLogView> replayLogView() {
-        return logs().replayLogView();
-    }
-
-    private ReplayLogAdministration logs() {
-        return scope.host().instance(Replay.class).logs(scope.caller());
-    }
-
-    @Override
-    public ReplayLogView createReplayLog(String name, ReplayLogSettings settings) {
-        return logs().createReplayLog(name, settings);
-    }
-
-    @Override
-    public ReplayLogView changeReplayLog(String name, ReplayLogSettings settings, long expectedVersion) {
-        return logs().changeReplayLog(name, settings, expectedVersion);
-    }
-
-    @Override
-    public void deleteReplayLog(String name, long expectedVersion) {
-        logs().deleteReplayLog(name, expectedVersion);
-    }
-
-    @Override
-    public void addReplayLogFilter(String name, TopicFilter filter) {
-        logs().addReplayLogFilter(name, filter);
-    }
-
-    @Override
-    public void removeReplayLogFilter(String name, TopicFilter filter) {
-        logs().removeReplayLogFilter(name, filter);
-    }
-
     /** Empty if the VPN has no replay log, or is not served here now. */
     Optional<ReplayLogFigures> replayLogFigures() {
         try {
-            return replayLogView()
+            ReplayLogAdministration logs = scope.host().instance(Replay.class).logs(scope.caller());
+            return logs.replayLogView()
                     .map(view -> new ReplayLogFigures(
-                            replayLog().status(), view.settings().maxSpoolBytes()));
+                            logs.replayLog().status(), view.settings().maxSpoolBytes()));
         } catch (BrokerException notNow) {
             return Optional.empty();
         }
-    }
-
-    @Override
-    public ReplayLog replayLog() {
-        return logs().replayLog();
     }
 
     @Override

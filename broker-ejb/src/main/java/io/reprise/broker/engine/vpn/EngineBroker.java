@@ -29,22 +29,24 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.Alarms;
-import io.reprise.broker.model.management.Cluster;
 import io.reprise.broker.model.management.Events;
 import io.reprise.broker.model.management.PushBoard;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ClusterSpi;
+import io.reprise.broker.model.spi.CoordinationSpi;
+import io.reprise.broker.model.spi.RedeliverySpi;
+import io.reprise.broker.model.spi.RoutingSpi;
+import io.reprise.broker.model.spi.ThreadFailures;
+import io.reprise.broker.model.spi.VpnEndListeners;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.HealthCheck;
-import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.model.vpn.Redelivery;
 import io.reprise.broker.model.vpn.Replay;
-import io.reprise.broker.model.vpn.Routing;
-import io.reprise.broker.model.vpn.ThreadFailures;
-import io.reprise.broker.model.vpn.VpnEndListeners;
 import io.reprise.broker.model.vpn.VpnName;
 import io.reprise.broker.model.wire.WireRegistry;
 import java.io.IOException;
@@ -70,7 +72,7 @@ import org.jspecify.annotations.Nullable;
  * The broker: a database and the VPNs on it. Thread-safe. {@link #open} starts it at once and fails loudly; {@link #openSoon}
  * starts it in the background and tries until the database is there, as a server wants it.
  */
-public final class EngineBroker implements Broker {
+public final class EngineBroker implements BrokerSpi {
     private static final System.Logger LOG = SafeLogger.of(EngineBroker.class);
     private static final long RETRY_MILLIS = 1_000;
     private static final long HISTORY_SECONDS = 10;
@@ -98,7 +100,7 @@ public final class EngineBroker implements Broker {
     private volatile @Nullable ScheduledFuture<?> vpnWatch;
     private volatile @Nullable ScheduledFuture<?> historyWatch;
     private volatile @Nullable ClusterRoutes routes;
-    private volatile Broker forClients = this;
+    private volatile BrokerSpi forClients = this;
     private volatile @Nullable VpnCatalog database;
     private volatile String databaseDetail = NOT_TRIED;
 
@@ -143,7 +145,7 @@ public final class EngineBroker implements Broker {
                         .replayLogFigures()
                         .ifPresent(figures -> each.accept(life.vpn(), figures))));
         metrics.liveFrom(each -> vpns.lives().forEach(life -> each.accept(life.vpn(), life.liveStatistics())));
-        vpns.enter(DEFAULT_VPN);
+        vpns.enter(Broker.DEFAULT_VPN);
     }
 
     /**
@@ -161,8 +163,8 @@ public final class EngineBroker implements Broker {
         boolean done = false;
         try {
             List<VpnLife> others = broker.connect();
-            broker.vpns.ownership().awaitVerdict(DEFAULT_VPN);
-            broker.life(DEFAULT_VPN).openNow();
+            broker.vpns.ownership().awaitVerdict(Broker.DEFAULT_VPN);
+            broker.life(Broker.DEFAULT_VPN).openNow();
             others.forEach(VpnLife::tryOpen);
             broker.watchVpns();
             done = true;
@@ -211,7 +213,7 @@ public final class EngineBroker implements Broker {
     }
 
     /** Returns the broker that serves every VPN. In a cluster, this object serves only those that this node owns. */
-    public Broker forClients() {
+    public BrokerSpi forClients() {
         return forClients;
     }
 
@@ -344,7 +346,7 @@ public final class EngineBroker implements Broker {
             return;
         }
         // The default VPN decides whether this broker serves the others.
-        life(DEFAULT_VPN).tryOpen();
+        life(Broker.DEFAULT_VPN).tryOpen();
         others.forEach(life -> life.openSoon(0));
         watchVpns();
         if (vpns.isStandby()) {
@@ -373,18 +375,18 @@ public final class EngineBroker implements Broker {
     }
 
     @Override
-    public MessageVpn vpn(String name) {
-        return features.instance(Routing.class).connect(Caller.management(name));
+    public VpnSpi vpn(String name) {
+        return features.instance(RoutingSpi.class).open(Caller.management(name));
     }
 
     @Override
-    public MessageVpn vpn(String name, ClientIdentity client) {
-        return features.instance(Routing.class).connect(Caller.client(name, client));
+    public VpnSpi vpn(String name, ClientIdentity client) {
+        return features.instance(RoutingSpi.class).open(Caller.client(name, client));
     }
 
     @Override
-    public Routing routing() {
-        return singleton(Routing.class);
+    public RoutingSpi routing() {
+        return singleton(RoutingSpi.class);
     }
 
     @Override
@@ -393,8 +395,8 @@ public final class EngineBroker implements Broker {
     }
 
     @Override
-    public Redelivery redelivery() {
-        return singleton(Redelivery.class);
+    public RedeliverySpi redelivery() {
+        return singleton(RedeliverySpi.class);
     }
 
     private <T> T singleton(Class<T> type) {
@@ -420,12 +422,22 @@ public final class EngineBroker implements Broker {
     }
 
     @Override
+    public List<String> storedVpnNames() {
+        return vpnNames();
+    }
+
+    @Override
+    public Optional<CoordinationSpi> coordination() {
+        return Optional.empty();
+    }
+
+    @Override
     public List<String> vpnNames() {
         return vpns.names();
     }
 
     @Override
-    public VpnAdministration administration(String vpnName) {
+    public AdministrationSpi administration(String vpnName) {
         return administration(life(vpnName));
     }
 
@@ -468,7 +480,7 @@ public final class EngineBroker implements Broker {
     }
 
     @Override
-    public Cluster cluster() {
+    public ClusterSpi cluster() {
         return new SingleNode(parts.settings().node(), this::serves, shared(PushBoard.class, PushBoard::new));
     }
 

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.deliver.DispatchTimer;
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.vpn.ThreadPools;
+import io.reprise.broker.model.spi.ThreadPools;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;

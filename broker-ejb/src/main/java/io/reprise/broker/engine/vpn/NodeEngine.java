@@ -10,8 +10,8 @@ import io.reprise.broker.engine.routing.EngineVpn;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +84,7 @@ record NodeEngine(EngineBroker local, EngineVpns vpns, FeatureHost features) imp
     }
 
     @Override
-    public MessageVpn connection(Caller caller) {
+    public VpnSpi connection(Caller caller) {
         return new EngineVpn(features.scope(caller), ClientTally.NOBODY);
     }
 

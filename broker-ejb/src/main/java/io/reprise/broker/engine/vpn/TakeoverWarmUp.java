@@ -15,11 +15,12 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.RoutingSpi;
+import io.reprise.broker.model.spi.Singletons;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.model.vpn.Routing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,7 @@ final class TakeoverWarmUp {
         vpns.put(store.vpn(), life);
         try {
             life.openNow();
-            passMessages(features.instance(Routing.class), Caller.management(store.vpn()));
+            passMessages(features, Caller.management(store.vpn()));
         } finally {
             life.stop(LIMIT);
         }
@@ -78,17 +79,18 @@ final class TakeoverWarmUp {
                 threads.alarms());
     }
 
-    private static void passMessages(Routing routing, Caller caller) {
+    private static void passMessages(Singletons singletons, Caller caller) {
+        RoutingSpi routing = singletons.routing();
         routing.endpoints(caller)
                 .createEndpoint(
                         EndpointKind.QUEUE,
                         NAME,
                         EndpointSettings.clientCreated(EndpointKind.QUEUE),
                         List.of(TopicFilter.of(NAME)));
-        MessageVpn vpn = routing.connect(caller);
+        VpnSpi vpn = routing.open(caller);
         Message message = Message.to(TopicName.of(NAME)).text(NAME).build();
         vpn.commit(WorkUnit.publishing(message)).orThrow();
-        try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, NAME, NAME));
+        try (Flow flow = singletons.redelivery().bindFlow(caller, new BindRequest(EndpointKind.QUEUE, NAME, NAME));
                 DeliverySession session = flow.openSession()) {
             Delivery delivery = Objects.requireNonNull(session.receive(LIMIT), "no delivery");
             BranchId branch = new BranchId(1, new byte[1], new byte[1]);

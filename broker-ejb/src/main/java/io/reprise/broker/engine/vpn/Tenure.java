@@ -35,7 +35,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.publish.CommitOutcome;
-import io.reprise.broker.model.vpn.ThreadFailures;
+import io.reprise.broker.model.spi.ThreadFailures;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;

@@ -17,6 +17,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Broker;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,7 @@ final class VpnDeletion {
         this.directory = core.directory();
     }
 
-    /** @throws BrokerException as {@link Broker#deleteVpn} says; then nothing has changed */
+    /** @throws BrokerException as {@link BrokerSpi#deleteVpn} says; then nothing has changed */
     static void run(VpnLife life, long expectedVersion) {
         if (life.vpn().equals(Broker.DEFAULT_VPN)) {
             throw new BrokerException(ErrorCode.NOT_ALLOWED, "VPN '" + life.vpn() + "' can't be deleted");

@@ -28,11 +28,11 @@ import io.reprise.broker.model.publish.CommitOutcome.Unknown;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.Publisher;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.VpnEndListeners;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.model.vpn.VpnEndListeners;
 import io.reprise.broker.model.vpn.VpnName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,7 +79,7 @@ class ClusterSendTest {
 
     @Test
     void theOwnerChecksTheCallersAccess() {
-        MessageVpn client = other.broker().vpn(Broker.DEFAULT_VPN, ClientIdentity.inServer("alice"));
+        MessageVpn client = other.api().vpn(Broker.DEFAULT_VPN, ClientIdentity.inServer("alice"));
         client.commit(unit("allowed")).orThrow();
 
         owner.administration().changeVpn(VpnSettings.DEFAULTS.with(VpnAttributes.ENABLED, false), -1);
@@ -88,7 +88,7 @@ class ClusterSendTest {
         assertThatThrownBy(
                         () -> client.requirePublish(unit("refused").publishes().get(0)))
                 .hasMessageContaining("is disabled");
-        assertThatThrownBy(() -> other.broker().vpn(Broker.DEFAULT_VPN, ClientIdentity.DEFAULT))
+        assertThatThrownBy(() -> other.api().vpn(Broker.DEFAULT_VPN, ClientIdentity.DEFAULT))
                 .hasMessageContaining("is disabled");
         assertThat(texts(cluster, "q")).containsExactly("allowed");
     }
@@ -213,7 +213,7 @@ class ClusterSendTest {
         for (Node node : List.of(owner, other)) {
             node.broker().createVpn(VpnName.of("orders"), VpnSettings.DEFAULTS);
             List<MessageVpn> held =
-                    List.of(owner.broker().vpn("orders"), other.broker().vpn("orders"));
+                    List.of(owner.api().vpn("orders"), other.api().vpn("orders"));
             held.forEach(each -> each.commit(unit("x")).orThrow());
             CompletableFuture<BrokerException> ended = new CompletableFuture<>();
             owner.broker().shared(VpnEndListeners.class, VpnEndListeners::new).add("orders", ended::complete);
@@ -222,7 +222,7 @@ class ClusterSendTest {
 
             held.forEach(each -> assertRejected(each.commit(unit("x")), ErrorCode.NOT_FOUND));
             assertThat(ended.join()).hasMessageContaining("was deleted");
-            assertThatThrownBy(() -> other.broker().vpn("orders")).hasMessage("VPN 'orders' does not exist");
+            assertThatThrownBy(() -> other.api().vpn("orders")).hasMessage("VPN 'orders' does not exist");
         }
     }
 

@@ -19,9 +19,9 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.AlarmCode;
-import io.reprise.broker.model.management.Cluster;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.ClusterSpi;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
@@ -43,7 +43,7 @@ class HandoverTest {
     @AutoClose
     private final InMemoryCluster cluster = InMemoryCluster.start(3);
 
-    private Cluster.Handovers via(int node) {
+    private ClusterSpi.Handovers via(int node) {
         return cluster.node(node).broker().cluster().handovers().orElseThrow();
     }
 
@@ -57,9 +57,9 @@ class HandoverTest {
 
         // Requested by the owner, the successor and a third node; the election alone would not choose this sequence.
         try {
-            assertThat(via(0).handOver(VPN, "node2")).isEqualTo(new Cluster.Move(VPN, "node0", "node2"));
-            assertThat(via(1).handOver(VPN, "node1")).isEqualTo(new Cluster.Move(VPN, "node2", "node1"));
-            assertThat(via(0).handOver(VPN, "node2")).isEqualTo(new Cluster.Move(VPN, "node1", "node2"));
+            assertThat(via(0).handOver(VPN, "node2")).isEqualTo(new ClusterSpi.Move(VPN, "node0", "node2"));
+            assertThat(via(1).handOver(VPN, "node1")).isEqualTo(new ClusterSpi.Move(VPN, "node2", "node1"));
+            assertThat(via(0).handOver(VPN, "node2")).isEqualTo(new ClusterSpi.Move(VPN, "node1", "node2"));
         } finally {
             running.set(false);
         }
@@ -99,7 +99,7 @@ class HandoverTest {
         DeliverySession session = flow.openSession();
         Delivery first = Objects.requireNonNull(session.receive(Duration.ofSeconds(30)));
 
-        CompletableFuture<Cluster.Move> move = inBackground(() -> via(1).handOver(VPN, "node1"));
+        CompletableFuture<ClusterSpi.Move> move = inBackground(() -> via(1).handOver(VPN, "node1"));
         soon().until(() -> flow.end().isPresent());
         CompletableFuture<Flow> next = inBackground(() -> vpn.bind(request));
         assertRefused(() -> via(0).handOver(VPN, "node2"), ErrorCode.NOT_ALLOWED, "another handover is in progress");
@@ -115,7 +115,7 @@ class HandoverTest {
     void aRefusedHandoverLeavesTheOwnerAlone() {
         long epoch = cluster.catalog().store(VPN).epoch();
 
-        assertThat(via(1).handOver(VPN, "node0")).isEqualTo(new Cluster.Move(VPN, "node0", "node0"));
+        assertThat(via(1).handOver(VPN, "node0")).isEqualTo(new ClusterSpi.Move(VPN, "node0", "node0"));
         assertRefused(() -> via(1).handOver("missing", "node1"), ErrorCode.NOT_FOUND, "VPN 'missing' does not exist");
         assertRefused(() -> via(1).handOver(VPN, "node9"), ErrorCode.NOT_FOUND, "The members are node0, node1, node2");
         cluster.node(2).loseDatabase();

@@ -16,6 +16,7 @@ import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineThreads;
 import io.reprise.broker.it.process.TcpSwitch;
+import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.NodeView;
@@ -23,11 +24,12 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ThreadPools;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.model.vpn.ThreadPools;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -49,7 +51,11 @@ class OwnerChangesOnMariaDbTest {
     private final InMemoryNetwork network = new InMemoryNetwork();
     private final List<Node> nodes = new ArrayList<>();
 
-    private record Node(Broker broker, TcpSwitch database, ThreadPools pools) {}
+    private record Node(BrokerSpi spi, TcpSwitch database, ThreadPools pools) {
+        Broker broker() {
+            return new BrokerAdapter(spi);
+        }
+    }
 
     @AfterEach
     void stop() {
@@ -71,7 +77,7 @@ class OwnerChangesOnMariaDbTest {
 
         List<PendingOutcome> sends = new ArrayList<>();
         texts.subList(0, 50).forEach(text -> sends.add(vpn.submit(unit(text))));
-        first.broker().cluster().handovers().orElseThrow().handOver(VPN, "second");
+        first.spi().cluster().handovers().orElseThrow().handOver(VPN, "second");
         assertThat(sends).extracting(PendingOutcome::await).allMatch(CommitOutcome.Stored.class::isInstance);
         assertThat(second.broker().cluster().ownsLocally(VPN)).isTrue();
 

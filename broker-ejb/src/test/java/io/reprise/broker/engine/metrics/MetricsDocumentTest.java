@@ -15,7 +15,7 @@ import io.reprise.broker.model.management.PushFigures;
 import io.reprise.broker.model.management.VpnStatistics;
 import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.replay.ReplayLogStatus;
-import io.reprise.broker.model.vpn.ThreadFailures;
+import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.model.wire.WireRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

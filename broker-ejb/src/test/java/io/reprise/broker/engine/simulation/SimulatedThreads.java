@@ -4,7 +4,7 @@ import io.reprise.broker.engine.vpn.EngineThreads;
 import io.reprise.broker.engine.vpn.HandDrivenDuties;
 import io.reprise.broker.engine.vpn.InMemoryCluster;
 import io.reprise.broker.engine.vpn.SettableClock;
-import io.reprise.broker.model.vpn.ThreadPools;
+import io.reprise.broker.model.spi.ThreadPools;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.InMemoryCluster;
 import io.reprise.broker.engine.vpn.TestSettings;
+import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
 import java.time.Duration;
@@ -30,12 +31,12 @@ final class SingleServer implements Deployment {
 
     @Override
     public Broker broker(int node) {
-        return engine;
+        return new BrokerAdapter(engine);
     }
 
     @Override
     public Broker owner() {
-        return engine;
+        return new BrokerAdapter(engine);
     }
 
     @Override

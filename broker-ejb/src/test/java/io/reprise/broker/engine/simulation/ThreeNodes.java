@@ -2,6 +2,7 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.InMemoryCluster;
+import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.vpn.Broker;
 import java.util.stream.IntStream;
@@ -20,12 +21,12 @@ final class ThreeNodes implements Deployment {
 
     @Override
     public Broker broker(int node) {
-        return cluster.node(node).broker();
+        return cluster.node(node).api();
     }
 
     @Override
     public Broker owner() {
-        return owner.engine();
+        return new BrokerAdapter(owner.engine());
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.store.VpnCatalog;
+import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -13,10 +14,10 @@ import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.ThreadPools;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.model.vpn.ThreadPools;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.Callable;
@@ -88,12 +89,16 @@ final class BrokerNode implements AutoCloseable {
         administration().createEndpoint(EndpointKind.QUEUE, name, TestVpn.queue(), TestVpn.filters(name));
     }
 
+    Broker api() {
+        return new BrokerAdapter(broker);
+    }
+
     VpnAdministration administration() {
-        return broker.administration(Broker.DEFAULT_VPN);
+        return api().administration(Broker.DEFAULT_VPN);
     }
 
     MessageVpn vpn() {
-        return broker.vpn(Broker.DEFAULT_VPN);
+        return api().vpn(Broker.DEFAULT_VPN);
     }
 
     CommitOutcome publish(String text) {

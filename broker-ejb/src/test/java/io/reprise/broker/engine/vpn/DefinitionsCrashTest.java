@@ -45,9 +45,9 @@ class DefinitionsCrashTest {
             assertThat(broker.administration.endpoint(EndpointKind.QUEUE, "second"))
                     .isPresent();
             assertThat(broker.broker.vpnNames()).containsExactly("default", "zz");
-            assertThat(broker.broker.administration("zz").vpn().settings().maxSpoolBytes())
+            assertThat(broker.api.administration("zz").vpn().settings().maxSpoolBytes())
                     .isEqualTo(7_000_000);
-            assertThat(broker.broker.administration("zz").endpoint(EndpointKind.QUEUE, "third"))
+            assertThat(broker.api.administration("zz").endpoint(EndpointKind.QUEUE, "third"))
                     .isEmpty();
 
             ImportPlan rest = again(broker);

@@ -6,8 +6,10 @@ import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.store.InMemoryVpnCatalog;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
+import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.MessageVpn;
@@ -91,18 +93,23 @@ public final class InMemoryBroker implements AutoCloseable {
                 new InMemoryVpnCatalog(clock), change.apply(settings).build(), clock);
     }
 
-    public Broker broker() {
+    public BrokerSpi broker() {
         return linkedNode == null ? broker : linkedNode.forClients();
+    }
+
+    /** Returns the broker as an application sees it. */
+    public Broker api() {
+        return new BrokerAdapter(broker());
     }
 
     /** Returns the default VPN, without access control. */
     public MessageVpn vpn() {
-        return broker().vpn(Broker.DEFAULT_VPN);
+        return api().vpn(Broker.DEFAULT_VPN);
     }
 
     /** Returns the administration of the default VPN. */
     public VpnAdministration administration() {
-        return broker().administration(Broker.DEFAULT_VPN);
+        return api().administration(Broker.DEFAULT_VPN);
     }
 
     /** Returns the alarms of the node that owns the VPNs, which raises those about endpoints. */

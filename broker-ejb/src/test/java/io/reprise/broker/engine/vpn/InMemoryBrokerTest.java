@@ -15,7 +15,7 @@ class InMemoryBrokerTest {
     @Test
     void keepsVpnsAndEndpointsAcrossARestart() {
         try (InMemoryBroker first = InMemoryBroker.start()) {
-            Broker broker = first.broker();
+            Broker broker = first.api();
             broker.createVpn(VpnName.of("kept"), VpnSettings.DEFAULTS);
             broker.administration("kept")
                     .createEndpoint(
@@ -25,7 +25,7 @@ class InMemoryBrokerTest {
 
             try (InMemoryBroker second = first.restarted()) {
                 assertThat(second.broker().vpnNames()).containsExactly("default", "kept");
-                assertThat(second.broker().administration("kept").endpoint(EndpointKind.QUEUE, "q"))
+                assertThat(second.api().administration("kept").endpoint(EndpointKind.QUEUE, "q"))
                         .isPresent();
                 assertThat(second.administration().endpoint(EndpointKind.QUEUE, "q"))
                         .isEmpty();

@@ -8,11 +8,13 @@ import io.reprise.broker.engine.cluster.Peers;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.store.DatabaseSwitch;
 import io.reprise.broker.engine.store.InMemoryVpnCatalog;
+import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ThreadPools;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.model.vpn.ThreadPools;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -180,8 +182,13 @@ public final class InMemoryCluster implements AutoCloseable {
         }
 
         /** Returns the broker that this node's clients use. A restart replaces it. */
-        public Broker broker() {
+        public BrokerSpi broker() {
             return run.engine().forClients();
+        }
+
+        /** Returns the broker as an application sees it. */
+        public Broker api() {
+            return new BrokerAdapter(broker());
         }
 
         /** Returns the engine without routing. */
@@ -191,11 +198,11 @@ public final class InMemoryCluster implements AutoCloseable {
 
         /** Returns the default VPN, without access control. */
         public MessageVpn vpn() {
-            return broker().vpn(Broker.DEFAULT_VPN);
+            return api().vpn(Broker.DEFAULT_VPN);
         }
 
         public VpnAdministration administration() {
-            return broker().administration(Broker.DEFAULT_VPN);
+            return api().administration(Broker.DEFAULT_VPN);
         }
 
         public Peers peers() {

@@ -20,8 +20,8 @@ import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.LockSpi;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.ClusterLock;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -126,7 +126,7 @@ class LinkedDeliveryTest {
     void rejectsUnitsThatDependOnAnEndedLink(boolean ownerDies) {
         Delivery delivery = requireNonNull(bind(linked).openSession().receiveNow());
         CompletableFuture<Boolean> lost = new CompletableFuture<>();
-        ClusterLock lock = cluster.node(1)
+        LockSpi lock = cluster.node(1)
                 .broker()
                 .coordination()
                 .orElseThrow()

@@ -83,7 +83,7 @@ class MemoryPressureTest {
 
     private MessageVpn newVpn(String name) {
         engine.broker().createVpn(VpnName.of(name), VpnSettings.DEFAULTS);
-        return engine.broker().vpn(name);
+        return engine.api().vpn(name);
     }
 
     @Test
@@ -150,7 +150,7 @@ class MemoryPressureTest {
 
         until(() -> budget.usedBytes() <= BUDGET_BYTES);
         assertThat(budget.usedBytes(MemoryUse.CACHE)).isPositive();
-        assertThat(engine.broker().vpn("vpn0").live().snapshot(TopicName.of("t/0")))
+        assertThat(engine.api().vpn("vpn0").live().snapshot(TopicName.of("t/0")))
                 .isPresent();
     }
 

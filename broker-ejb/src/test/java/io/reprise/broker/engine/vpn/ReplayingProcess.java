@@ -9,6 +9,8 @@ import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.store.VpnStore;
+import io.reprise.broker.model.compat.AdministrationAdapter;
+import io.reprise.broker.model.compat.RoutingAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -16,6 +18,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.Events;
+import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayFailure;
 import io.reprise.broker.model.replay.ReplayRequest;
@@ -24,7 +27,6 @@ import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.model.vpn.Routing;
 import java.io.BufferedReader;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -156,13 +158,16 @@ final class ReplayingProcess implements AutoCloseable {
                 new VpnEvents((nanos, operations, messages, bytes) -> {}, new Events(), "default", Runnable::run));
         vpns.put("default", life);
         life.openNow();
-        EngineAdministration administration = new EngineAdministration(
-                life,
-                name -> {
-                    throw new BrokerException(ErrorCode.VPN_DOWN, name);
-                },
-                features);
-        MessageVpn vpn = features.instance(Routing.class).connect(Caller.management("default"));
+        VpnAdministration administration = AdministrationAdapter.of(
+                features,
+                "default",
+                new EngineAdministration(
+                        life,
+                        name -> {
+                            throw new BrokerException(ErrorCode.VPN_DOWN, name);
+                        },
+                        features));
+        MessageVpn vpn = new RoutingAdapter(features).connect(Caller.management("default"));
         ReplayState state =
                 administration.replays().status(EndpointKind.QUEUE, QUEUE).state();
         FileOutputStream events = new FileOutputStream(args[3], true);

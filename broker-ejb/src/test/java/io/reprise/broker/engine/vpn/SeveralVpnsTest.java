@@ -127,7 +127,7 @@ class SeveralVpnsTest {
 
     @Test
     void oneThatDoesNotExistIsRefusedByName() {
-        assertThatThrownBy(() -> broker.broker.vpn("nope"))
+        assertThatThrownBy(() -> broker.api.vpn("nope"))
                 .isInstanceOf(BrokerException.class)
                 .hasMessage("VPN 'nope' does not exist");
     }
@@ -202,7 +202,7 @@ class SeveralVpnsTest {
     @Test
     void messagesOnItsDeadMessageQueueKeepItToo() {
         create(ORDERS, VpnSettings.DEFAULTS);
-        MessageVpn vpn = broker.broker.vpn(ORDERS);
+        MessageVpn vpn = broker.api.vpn(ORDERS);
         vpn.commit(WorkUnit.publishing(Message.to(TopicName.queueTopic("#DEAD_MSG_QUEUE"))
                         .text("dead")
                         .build()))
@@ -219,14 +219,14 @@ class SeveralVpnsTest {
         stamped(ORDERS, 7);
         long origin = number("SELECT origin FROM vpn WHERE name = 'orders'");
         long lastId = administration(ORDERS).statistics().lastMsgId();
-        MessageVpn held = broker.broker.vpn(ORDERS);
+        MessageVpn held = broker.api.vpn(ORDERS);
         administration(ORDERS).deleteEndpoint(EndpointKind.QUEUE, "q");
 
         long version = administration(ORDERS).vpn().version();
         broker.broker.deleteVpn(ORDERS, version);
 
         assertThat(broker.broker.vpnNames()).containsExactly("default");
-        assertRefused(() -> broker.broker.vpn(ORDERS), ErrorCode.NOT_FOUND);
+        assertRefused(() -> broker.api.vpn(ORDERS), ErrorCode.NOT_FOUND);
         assertRefused(
                 () -> held.commit(WorkUnit.publishing(message("t", "late"))).orThrow(), ErrorCode.NOT_FOUND);
         assertThat(number("SELECT COUNT(*) FROM publisher_sequence WHERE vpn = 'orders'"))
@@ -286,7 +286,7 @@ class SeveralVpnsTest {
     }
 
     private VpnAdministration administration(String vpn) {
-        return broker.broker.administration(vpn);
+        return broker.api.administration(vpn);
     }
 
     private void createQueue(String vpn, String name, String filter) {
@@ -303,7 +303,7 @@ class SeveralVpnsTest {
     }
 
     private CommitOutcome publish(String vpn, String topic, String text) {
-        return broker.broker.vpn(vpn).commit(WorkUnit.publishing(message(topic, text)));
+        return broker.api.vpn(vpn).commit(WorkUnit.publishing(message(topic, text)));
     }
 
     private void stamped(String vpn, long sequence) {
@@ -311,11 +311,11 @@ class SeveralVpnsTest {
                 .publisher(new PublisherStamp("p", sequence))
                 .text("once")
                 .build();
-        broker.broker.vpn(vpn).commit(WorkUnit.publishing(message)).orThrow();
+        broker.api.vpn(vpn).commit(WorkUnit.publishing(message)).orThrow();
     }
 
     private DeliverySession consume(String vpn, String queue) {
-        return broker.broker
+        return broker.api
                 .vpn(vpn)
                 .bind(new BindRequest(EndpointKind.QUEUE, queue, "test"))
                 .openSession();

@@ -13,6 +13,7 @@ import io.reprise.broker.engine.routing.SubscriptionChanges;
 import io.reprise.broker.model.access.AclProfileAttributes;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.DefaultAction;
+import io.reprise.broker.model.compat.RoutingAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
@@ -27,12 +28,12 @@ import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.RedeliverySpi;
+import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.Redelivery;
 import io.reprise.broker.model.vpn.Replay;
-import io.reprise.broker.model.vpn.Routing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,9 +51,9 @@ class SingletonsTest {
     private static final TopicFilter A = TopicFilter.of("a");
 
     private final TestVpn broker = TestVpn.start();
-    private final RoutingService routing = (RoutingService) broker.features.instance(Routing.class);
+    private final RoutingService routing = (RoutingService) broker.features.instance(RoutingSpi.class);
     private final ReplayService replay = (ReplayService) broker.features.instance(Replay.class);
-    private final RedeliveryService redelivery = (RedeliveryService) broker.features.instance(Redelivery.class);
+    private final RedeliveryService redelivery = (RedeliveryService) broker.features.instance(RedeliverySpi.class);
 
     @AfterEach
     void close() {
@@ -62,15 +63,13 @@ class SingletonsTest {
     @Test
     void aFeatureIsUnavailableWithoutItsSingleton() {
         FeatureHost host = new FeatureHost(name -> broker.life);
-        EngineAdministration administration =
-                new EngineAdministration(broker.life, name -> broker.administration.vpn(), host);
-        assertThatThrownBy(() -> host.reference(Routing.class)).hasMessage("The Routing singleton has not started");
+        assertThatThrownBy(() -> host.reference(RoutingSpi.class)).hasMessage("The Routing singleton has not started");
 
         new RoutingService().start(host);
 
-        assertThatThrownBy(() -> host.reference(Routing.class).connect(ALICE).bind(new BindRequest(QUEUE, "q", "c")))
+        assertThatThrownBy(() -> new RoutingAdapter(host).connect(ALICE).bind(new BindRequest(QUEUE, "q", "c")))
                 .hasMessage("The Redelivery singleton has not started");
-        assertThatThrownBy(administration::replays).hasMessage("The Replay singleton has not started");
+        assertThatThrownBy(host::replay).hasMessage("The Replay singleton has not started");
     }
 
     @Test

@@ -47,7 +47,7 @@ class SubscribeRightTest {
     private static final ObjectName PROFILE = ObjectName.of(ObjectKind.ACL_PROFILE, "default");
 
     private final InMemoryBroker engine = InMemoryBroker.start();
-    private final Broker broker = engine.broker();
+    private final Broker broker = engine.api();
     private final Caller caller = Caller.client(Broker.DEFAULT_VPN, ClientIdentity.inServer("bob"));
     private final MessageVpn bob = as("bob");
 

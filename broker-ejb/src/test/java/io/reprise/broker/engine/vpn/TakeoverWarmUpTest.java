@@ -10,16 +10,17 @@ import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.store.VpnCatalog;
+import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.ThreadPools;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.model.vpn.ThreadPools;
 import java.io.BufferedReader;
 import java.lang.management.ClassLoadingMXBean;
 import java.lang.management.ManagementFactory;
@@ -153,7 +154,7 @@ class TakeoverWarmUpTest {
                 Tenure tenure = broker.life(Broker.DEFAULT_VPN).tenureOrNull();
                 return tenure != null && tenure.store().epoch() > formerEpoch;
             });
-            MessageVpn vpn = broker.forClients().vpn(Broker.DEFAULT_VPN);
+            MessageVpn vpn = new BrokerAdapter(broker.forClients()).vpn(Broker.DEFAULT_VPN);
             vpn.commit(WorkUnit.publishing(
                             Message.to(TopicName.of("t")).text("after").build()))
                     .orThrow();

@@ -4,6 +4,7 @@ import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.store.MariaDbServer;
+import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -31,6 +32,7 @@ final class TestBroker implements AutoCloseable {
     });
     final String url;
     final EngineBroker broker;
+    final Broker api;
     final MessageVpn vpn;
     final VpnAdministration administration;
 
@@ -74,8 +76,9 @@ final class TestBroker implements AutoCloseable {
                         threads),
                 settings,
                 clock);
-        this.vpn = broker.vpn(Broker.DEFAULT_VPN);
-        this.administration = broker.administration(Broker.DEFAULT_VPN);
+        this.api = new BrokerAdapter(broker);
+        this.vpn = api.vpn(Broker.DEFAULT_VPN);
+        this.administration = api.administration(Broker.DEFAULT_VPN);
     }
 
     static TestBroker onNewDatabase() {

@@ -15,6 +15,8 @@ import io.reprise.broker.engine.routing.Publishing;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.compat.AdministrationAdapter;
+import io.reprise.broker.model.compat.RoutingAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -26,6 +28,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.Events;
+import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnView;
@@ -38,7 +41,6 @@ import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.model.vpn.Routing;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,7 +76,7 @@ final class TestVpn implements AutoCloseable {
     final HandDrivenDuties duties = new HandDrivenDuties();
     final VpnLife life;
     final MessageVpn vpn;
-    final EngineAdministration administration;
+    final VpnAdministration administration;
     private final EngineSettings settings;
     private volatile InMemoryVpnStore rows;
     private volatile String openingRefusal = "";
@@ -112,8 +114,9 @@ final class TestVpn implements AutoCloseable {
         EngineBroker.startFeatures(features);
         life.openNow();
         knownEpoch = rows.epoch();
-        administration = new EngineAdministration(life, TestVpn::notServed, features);
-        vpn = features.instance(Routing.class).connect(Caller.management("default"));
+        administration = AdministrationAdapter.of(
+                features, "default", new EngineAdministration(life, TestVpn::notServed, features));
+        vpn = new RoutingAdapter(features).connect(Caller.management("default"));
     }
 
     private VpnLife life(String name) {
@@ -125,7 +128,7 @@ final class TestVpn implements AutoCloseable {
     }
 
     MessageVpn connect(ClientIdentity client) {
-        return features.instance(Routing.class).connect(Caller.client("default", client));
+        return new RoutingAdapter(features).connect(Caller.client("default", client));
     }
 
     /** Reserves room in the replay log with a prepared branch, which trimming cannot free. */

@@ -29,28 +29,6 @@ public interface Cluster {
     /** Returns the means to call other nodes; empty on a single server. */
     Optional<Calls> calls();
 
-    /** Returns the means to move VPNs between nodes; empty on a single server. */
-    default Optional<Handovers> handovers() {
-        return Optional.empty();
-    }
-
-    /** A change of a VPN's owner. The nodes are equal if nothing had to change. */
-    record Move(String vpnName, String fromNode, String toNode) {}
-
-    /** Moves VPNs as a clean stop of their owner does. Calls block until the new owner serves the VPN. */
-    interface Handovers {
-        /**
-         * Makes a node the owner of a VPN.
-         *
-         * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND} for an unknown VPN or node, or {@code NOT_ALLOWED} with
-         *     the reason why the node cannot take the VPN
-         */
-        Move handOver(String vpnName, String node);
-
-        /** Moves as few VPNs as needed for the numbers that the members own to differ by at most one. Stops at the first failure. */
-        List<Move> rebalance();
-    }
-
     /** Requests between nodes. Handlers and results run on threads that must not block. */
     interface Calls {
         /** Sets this node's handler for a topic. */

@@ -1,7 +1,11 @@
 package io.reprise.broker.model.management;
 
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.CHANGE;
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
+
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.forwarding.Forwarded;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +22,7 @@ public interface EndpointAdministration {
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code ALREADY_EXISTS}, {@code NOT_ALLOWED}
      */
+    @Forwarded(CHANGE)
     EndpointView createEndpoint(
             EndpointKind kind, String name, EndpointSettings settings, List<TopicFilter> subscriptions);
 
@@ -27,9 +32,11 @@ public interface EndpointAdministration {
      * @param expectedVersion the version it must still have, or -1 for any
      * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}, or {@code VERSION_CONFLICT}
      */
+    @Forwarded(CHANGE)
     EndpointView changeEndpoint(EndpointKind kind, String name, EndpointSettings settings, long expectedVersion);
 
     /** Deletes an endpoint, whatever its version. */
+    @Forwarded(CHANGE)
     default void deleteEndpoint(EndpointKind kind, String name) {
         deleteEndpoint(kind, name, -1);
     }
@@ -40,8 +47,10 @@ public interface EndpointAdministration {
      * @param expectedVersion the version it must still have, or -1 for any
      * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}, or {@code VERSION_CONFLICT}
      */
+    @Forwarded(CHANGE)
     void deleteEndpoint(EndpointKind kind, String name, long expectedVersion);
 
+    @Forwarded(QUERY)
     Optional<EndpointView> endpoint(EndpointKind kind, String name);
 
     /**
@@ -50,6 +59,7 @@ public interface EndpointAdministration {
      * @throws io.reprise.broker.model.error.BrokerException {@code ALREADY_EXISTS}, {@code NOT_FOUND} (endpoint), {@code
      *     NOT_ALLOWED}
      */
+    @Forwarded(CHANGE)
     void addSubscription(EndpointKind kind, String name, TopicFilter filter);
 
     /**
@@ -57,11 +67,14 @@ public interface EndpointAdministration {
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code ACCESS_DENIED}
      */
+    @Forwarded(QUERY)
     default void requireSubscribe(TopicFilter filter) {}
 
     /** Removes every message that is not in flight; how many that were. */
+    @Forwarded(CHANGE)
     long purge(EndpointKind kind, String name);
 
     /** @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND} */
+    @Forwarded(QUERY)
     EndpointStatistics endpointStatistics(EndpointKind kind, String name);
 }

@@ -1,5 +1,9 @@
 package io.reprise.broker.model.management;
 
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.CHANGE;
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
+
+import io.reprise.broker.model.forwarding.Forwarded;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import java.util.List;
@@ -19,19 +23,24 @@ public interface EndpointMessages {
      * @param msgId exclusive; 0 for the first page
      * @param limit 1–1,000; fewer are the end
      */
+    @Forwarded(QUERY)
     List<MessageView> after(long msgId, int limit);
 
+    @Forwarded(QUERY)
     Optional<MessageView> message(long msgId);
 
     /** Reads a message's properties and body without delivering it; empty if it is not on the endpoint. */
+    @Forwarded(QUERY)
     default Optional<Message> content(long msgId) {
         throw new UnsupportedOperationException("content");
     }
 
     /** How many there are. */
+    @Forwarded(QUERY)
     long count();
 
     /** Sends dead messages back to where they died, as new: not delivered yet, their time to live from the beginning [spec 4.3]. */
+    @Forwarded(CHANGE)
     RetryResult retry(String selector);
 
     /**
@@ -39,9 +48,11 @@ public interface EndpointMessages {
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}; {@code NOT_ALLOWED} with what is in its way
      */
+    @Forwarded(CHANGE)
     void retryOne(long msgId);
 
     /** Removes messages that are not in flight; how many that were. */
+    @Forwarded(CHANGE)
     long delete(String selector);
 
     /**
@@ -49,6 +60,7 @@ public interface EndpointMessages {
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}; {@code NOT_ALLOWED} if it is in flight
      */
+    @Forwarded(CHANGE)
     void deleteOne(long msgId);
 
     /**
@@ -57,6 +69,7 @@ public interface EndpointMessages {
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code NOT_ALLOWED} if the endpoint names no dead message queue
      */
+    @Forwarded(CHANGE)
     long deadLetter(String selector);
 
     /**
@@ -68,9 +81,11 @@ public interface EndpointMessages {
      * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND} (the queue, or the message on it), {@code INVALID_PARAMETER}
      *     for an id of another origin, or what this endpoint refuses it with
      */
+    @Forwarded(CHANGE)
     long copyFrom(String queue, ReplicationGroupMsgId id);
 
     /** Delayed messages wait no longer; how many that were. */
+    @Forwarded(CHANGE)
     long releaseDelayed();
 
     /**
@@ -78,5 +93,6 @@ public interface EndpointMessages {
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}; {@code NOT_ALLOWED} if it is not delayed
      */
+    @Forwarded(CHANGE)
     void releaseOne(long msgId);
 }

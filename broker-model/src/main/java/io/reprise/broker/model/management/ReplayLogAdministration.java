@@ -1,5 +1,10 @@
 package io.reprise.broker.model.management;
 
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.CHANGE;
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.HANDLE;
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
+
+import io.reprise.broker.model.forwarding.Forwarded;
 import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.Optional;
@@ -7,6 +12,7 @@ import java.util.Optional;
 /** Configures and reads the replay log of one VPN. Thread-safe; each change is durable when its call returns. */
 public interface ReplayLogAdministration {
     /** The VPN's replay log as configured; empty if it has none. */
+    @Forwarded(QUERY)
     Optional<ReplayLogView> replayLogView();
 
     /**
@@ -15,6 +21,7 @@ public interface ReplayLogAdministration {
      * @throws io.reprise.broker.model.error.BrokerException {@code ALREADY_EXISTS}; {@code NOT_ALLOWED} if the VPN has another, or for
      *     a log that is enabled without a quota
      */
+    @Forwarded(CHANGE)
     ReplayLogView createReplayLog(String name, ReplayLogSettings settings);
 
     /**
@@ -24,6 +31,7 @@ public interface ReplayLogAdministration {
      * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}, {@code VERSION_CONFLICT}; {@code NOT_ALLOWED} for a
      *     log that is enabled without a quota
      */
+    @Forwarded(CHANGE)
     ReplayLogView changeReplayLog(String name, ReplayLogSettings settings, long expectedVersion);
 
     /**
@@ -32,6 +40,7 @@ public interface ReplayLogAdministration {
      * @param expectedVersion the version it must still have, or -1 for any
      * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}, or {@code VERSION_CONFLICT}
      */
+    @Forwarded(CHANGE)
     void deleteReplayLog(String name, long expectedVersion);
 
     /**
@@ -39,11 +48,14 @@ public interface ReplayLogAdministration {
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code ALREADY_EXISTS}, {@code NOT_FOUND} (log)
      */
+    @Forwarded(CHANGE)
     void addReplayLogFilter(String name, TopicFilter filter);
 
     /** @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND} (log or filter) */
+    @Forwarded(CHANGE)
     void removeReplayLogFilter(String name, TopicFilter filter);
 
     /** What the VPN's replay log holds. It need not exist: the calls say so. */
+    @Forwarded(HANDLE)
     ReplayLog replayLog();
 }

@@ -1,5 +1,9 @@
 package io.reprise.broker.model.management;
 
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.CHANGE;
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
+
+import io.reprise.broker.model.forwarding.Forwarded;
 import io.reprise.broker.model.publish.BranchId;
 import java.util.List;
 
@@ -10,16 +14,21 @@ import java.util.List;
 public interface Transactions {
 
     /** Returns the branches that are in doubt or have a heuristic outcome. */
+    @Forwarded(QUERY)
     List<TransactionView> list();
 
+    @Forwarded(QUERY)
     TransactionView get(BranchId xid);
 
     /** Commits a branch that is in doubt. The outcome is reported as heuristic until the branch is forgotten. */
+    @Forwarded(CHANGE)
     void commit(BranchId xid);
 
     /** Rolls back a branch that is in doubt. The outcome is reported as heuristic until the branch is forgotten. */
+    @Forwarded(CHANGE)
     void rollback(BranchId xid);
 
     /** Discards a heuristic outcome. */
+    @Forwarded(CHANGE)
     void forget(BranchId xid);
 }

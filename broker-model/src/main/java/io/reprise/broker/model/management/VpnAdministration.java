@@ -58,7 +58,12 @@ public interface VpnAdministration extends VpnEndpoints, ReplayLogAdministration
     /** The snapshot of one subject. */
     Optional<SnapshotView> snapshot(String subject);
 
-    /** The replays of the VPN's endpoints. */
+    /**
+     * The replays of the VPN's endpoints.
+     *
+     * @deprecated use the {@code Replay} singleton
+     */
+    @Deprecated
     Replays replays();
 
     /** Returns the VPN's prepared XA branches. */

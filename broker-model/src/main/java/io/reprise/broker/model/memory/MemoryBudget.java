@@ -1,7 +1,7 @@
 package io.reprise.broker.model.memory;
 
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.Map;
@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -76,7 +77,7 @@ public final class MemoryBudget {
     }
 
     /** Returns a broker's budget. */
-    public static MemoryBudget of(Broker broker) {
+    public static MemoryBudget of(BrokerSpi broker) {
         return broker.shared(MemoryBudget.class, () -> {
             throw new IllegalStateException("The broker has no memory budget");
         });
@@ -89,13 +90,18 @@ public final class MemoryBudget {
         return account;
     }
 
+    /** Opens an account for a holder that has no messages to drop and is itself the cause of any delay. */
+    public MemoryAccount open(MemoryUse use, Consumer<String> shed) {
+        return open(use, new Shedder(shed));
+    }
+
     private Set<MemoryAccount> accounts(MemoryUse use) {
         return use == MemoryUse.CACHE ? cacheAccounts : clientAccounts;
     }
 
     /** Opens an account for {@link MemoryUse#QUEUED} work. It needs no closing once it is empty. */
     public MemoryAccount openQueued() {
-        return new MemoryAccount(this, MemoryUse.QUEUED, reason -> {});
+        return new MemoryAccount(this, MemoryUse.QUEUED, new Shedder(reason -> {}));
     }
 
     /** Raises a default limit to twice the size that another setting gives to a buffer, so that this size can be used. */
@@ -236,5 +242,22 @@ public final class MemoryBudget {
 
     long nanoTime() {
         return nanoTime.getAsLong();
+    }
+
+    private record Shedder(Consumer<String> action) implements MemoryHolder {
+        @Override
+        public int dropDirect() {
+            return 0;
+        }
+
+        @Override
+        public boolean isClientAtFault() {
+            return true;
+        }
+
+        @Override
+        public void shed(String reason) {
+            action.accept(reason);
+        }
     }
 }

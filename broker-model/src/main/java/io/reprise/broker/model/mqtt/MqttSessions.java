@@ -1,13 +1,13 @@
 package io.reprise.broker.model.mqtt;
 
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the management API the sessions of the MQTT listener. Without a listener there are none. Thread-safe. */
 public final class MqttSessions {
-    private final Broker broker;
+    private final BrokerSpi broker;
     private volatile @Nullable Provider provider;
 
     /** Implemented by the listener. */
@@ -17,11 +17,11 @@ public final class MqttSessions {
         boolean delete(String vpn, String clientId);
     }
 
-    private MqttSessions(Broker broker) {
+    private MqttSessions(BrokerSpi broker) {
         this.broker = broker;
     }
 
-    public static MqttSessions of(Broker broker) {
+    public static MqttSessions of(BrokerSpi broker) {
         return broker.shared(MqttSessions.class, () -> new MqttSessions(broker));
     }
 

@@ -14,4 +14,9 @@ record SettledOutcome(CommitOutcome outcome) implements PendingOutcome {
     public void whenSettled(Executor executor, Consumer<CommitOutcome> listener) {
         executor.execute(() -> listener.accept(outcome));
     }
+
+    @Override
+    public void whenDecided(Executor executor, Consumer<CommitOutcome> listener) {
+        whenSettled(executor, listener);
+    }
 }

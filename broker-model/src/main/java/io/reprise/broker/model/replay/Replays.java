@@ -8,7 +8,10 @@ import java.util.Map;
  * The replays of a VPN's endpoints, for administrators [spec 2.3]; clients ask by {@link io.reprise.broker.model.delivery.Flow}. Thread-safe;
  * blocks for the database. A call that throws has changed nothing: it throws {@link io.reprise.broker.model.error.BrokerException}
  * {@code NOT_FOUND} if the endpoint does not exist.
+ *
+ * @deprecated use the {@code Replay} singleton
  */
+@Deprecated
 public interface Replays {
     /**
      * Starts a replay; one that runs on the endpoint is cancelled for it. Durable when it returns.

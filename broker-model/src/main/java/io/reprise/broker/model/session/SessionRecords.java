@@ -1,5 +1,8 @@
 package io.reprise.broker.model.session;
 
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
+
+import io.reprise.broker.model.forwarding.Forwarded;
 import java.util.List;
 import java.util.Map;
 
@@ -9,11 +12,13 @@ import java.util.Map;
  */
 public interface SessionRecords {
     /** Session ids in ascending order. */
+    @Forwarded(QUERY)
     List<String> ids();
 
     /** A copy of a session's records by key; empty if there is no such session. */
     Map<String, byte[]> of(String sessionId);
 
     /** Whether any other session has a record with this key. */
+    @Forwarded(QUERY)
     boolean existsElsewhere(String sessionId, String key);
 }

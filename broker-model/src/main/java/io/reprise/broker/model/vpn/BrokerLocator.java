@@ -1,13 +1,14 @@
 package io.reprise.broker.model.vpn;
 
 /**
- * The start-up bean that adapter and web look up, as {@code java:global/broker-ear/broker-ejb/Lifecycle!} and this
- * interface's name. It hands out the broker, a plain object, so that nobody calls an EJB on the hot path.
+ * A view of the start-up bean that hands out the broker.
+ *
+ * @deprecated inject the {@link Routing}, {@link Replay} and {@link Redelivery} singletons
  */
+@Deprecated
 public interface BrokerLocator {
-    /** The JNDI name under which the bean is bound, without a container's prefix. */
     String JNDI_NAME = "java:global/broker-ear/broker-ejb/Lifecycle!io.reprise.broker.model.vpn.BrokerLocator";
 
-    /** The broker; it may still be starting. Any thread. */
+    /** Returns the broker, which may still be starting. Any thread may call this. */
     Broker broker();
 }

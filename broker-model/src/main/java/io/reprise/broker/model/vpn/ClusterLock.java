@@ -18,14 +18,6 @@ public interface ClusterLock extends AutoCloseable {
     /** Makes the unit fail with {@code DELIVERY_LOST} if the lock's link or ownership epoch has ended, and returns the unit. */
     WorkUnit fence(WorkUnit unit);
 
-    /**
-     * Changes a queue, unless the lock's link or ownership epoch has ended. The change is never repeated at another owner, and the
-     * lock's next holder sees it. Blocks.
-     */
-    default void change(QueueChange change) {
-        throw new UnsupportedOperationException("This lock cannot fence a change of a queue");
-    }
-
     /** Releases the lock, and waits until another node can take it. Idempotent; never throws. */
     @Override
     void close();

@@ -1,5 +1,6 @@
 package io.reprise.broker.model.vpn;
 
+import io.reprise.broker.model.compat.MessageVpnAdapter;
 import io.reprise.broker.model.consumer.RemoteConnection;
 import io.reprise.broker.model.consumer.Settler;
 import io.reprise.broker.model.delivery.BindRequest;
@@ -59,7 +60,7 @@ public interface MessageVpn extends Settler {
 
     /** Opens a publisher whose calls never block. The executor does the waiting, on at most one thread at a time. */
     default Publisher openPublisher(Executor executor) {
-        return new QueuedPublisher(this, executor);
+        return MessageVpnAdapter.publisherOver(this, executor);
     }
 
     /**
@@ -110,15 +111,8 @@ public interface MessageVpn extends Settler {
     }
 
     /**
-     * Fails at once during an outage, in which other calls would wait for {@code publishTimeout}. A failover is no outage.
-     *
-     * @throws io.reprise.broker.model.error.BrokerException naming the cause
-     */
-    default void requireAvailable() {}
-
-    /**
-     * Returns the branches that are in doubt or have a heuristic outcome, including those from before a restart. Fails like
-     * {@link #requireAvailable}.
+     * Returns the branches that are in doubt or have a heuristic outcome, including those from before a restart. Throws at once
+     * during an outage.
      */
     List<Xid> preparedBranches();
 
@@ -127,7 +121,9 @@ public interface MessageVpn extends Settler {
      *
      * @throws io.reprise.broker.model.error.BrokerException if the endpoint is missing, egress is off, the bind count is
      *     reached, a permission lacks, or the request asks for what is not built; then nothing has changed
+     * @deprecated use {@link Redelivery#bind}
      */
+    @Deprecated
     Flow bind(BindRequest request);
 
     /** Opens the consumer side of a network connection. The executor runs its handlers, and may be blocked by database reads. */
@@ -140,7 +136,9 @@ public interface MessageVpn extends Settler {
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code INVALID_SELECTOR}, {@code INVALID_PARAMETER} (name), {@code
      *     NOT_ALLOWED} if what is shared has another topic or selector, or the VPN is not served; then nothing has changed
+     * @deprecated use {@link Routing#createTemporary}
      */
+    @Deprecated
     TemporaryEndpoint createTemporary(TemporaryRequest request);
 
     /**
@@ -148,7 +146,9 @@ public interface MessageVpn extends Settler {
      *
      * @param selector which messages; empty for all
      * @throws io.reprise.broker.model.error.BrokerException if the endpoint is missing or the selector is none
+     * @deprecated use {@link Redelivery#browse}
      */
+    @Deprecated
     Browse browse(EndpointKind kind, String endpointName, String selector);
 
     /**
@@ -176,7 +176,12 @@ public interface MessageVpn extends Settler {
      */
     Predicate<Message> selector(String selector);
 
-    /** Its durable endpoints, as far as who works with it may make, change and delete them. */
+    /**
+     * Its durable endpoints, as far as who works with it may make, change and delete them.
+     *
+     * @deprecated use {@link Routing#endpoints}
+     */
+    @Deprecated
     EndpointAdministration endpoints();
 
     /** Its live side: direct messages, live subscribers, snapshots and history. */

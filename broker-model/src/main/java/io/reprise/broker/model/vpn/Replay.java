@@ -1,6 +1,12 @@
 package io.reprise.broker.model.vpn;
 
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.CHANGE;
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.HANDLE;
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.STATUS;
+
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.forwarding.Forwarded;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayPreview;
@@ -19,30 +25,39 @@ public interface Replay {
     String JNDI_NAME = "java:global/broker-ear/broker-ejb/Replay";
 
     /** Starts a replay, replacing a running one. A client needs an exclusive endpoint and the permission to consume from it. */
+    @Forwarded(CHANGE)
     ReplayRange start(Caller caller, EndpointKind kind, String endpointName, ReplayRequest request);
 
     /** Like {@link #start}, but does nothing and returns empty if the endpoint has accepted this replay id before. */
+    @Forwarded(CHANGE)
     Optional<ReplayRange> startOnce(
             Caller caller, EndpointKind kind, String endpointName, String replayId, ReplayRequest request);
 
     /** Whether the endpoint has accepted this replay id. */
+    @Forwarded(QUERY)
     boolean wasStarted(Caller caller, EndpointKind kind, String endpointName, String replayId);
 
     /** Counts what {@link #start} would replay, under the same rules. */
+    @Forwarded(QUERY)
     ReplayPreview preview(Caller caller, EndpointKind kind, String endpointName, ReplayRequest request);
 
     /** Cancels the running replay and restores the previous backlog. Needs an administrator. */
+    @Forwarded(CHANGE)
     void cancel(Caller caller, EndpointKind kind, String endpointName);
 
     /** Returns the progress of the current or last replay. A client needs the permission to read the endpoint. */
+    @Forwarded(QUERY)
     ReplayStatus status(Caller caller, EndpointKind kind, String endpointName);
 
     /** Counts the VPN's endpoints by replay state. Needs an administrator. */
+    @Forwarded(STATUS)
     Map<ReplayState, Integer> counts(Caller caller);
 
     /** Appends one logged message to an endpoint and returns its new id. Needs an administrator. */
+    @Forwarded(CHANGE)
     ReplicationGroupMsgId copy(Caller caller, ReplicationGroupMsgId id, EndpointKind kind, String endpointName);
 
     /** Returns the replay log's configuration, content and trimming. Needs an administrator. */
+    @Forwarded(HANDLE)
     ReplayLogAdministration logs(Caller caller);
 }

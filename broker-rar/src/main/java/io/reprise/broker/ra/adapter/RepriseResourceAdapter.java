@@ -3,7 +3,7 @@ package io.reprise.broker.ra.adapter;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.vpn.BrokerLocator;
+import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.ra.artemis.ArtemisServer;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterEnvironments;
@@ -174,7 +174,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
         }
     }
 
-    private static BrokerLocator locator() throws NamingException {
-        return (BrokerLocator) ServerNaming.lookup(BrokerLocator.JNDI_NAME);
+    private static EngineLocator locator() throws NamingException {
+        return (EngineLocator) ServerNaming.lookup(EngineLocator.JNDI_NAME);
     }
 }

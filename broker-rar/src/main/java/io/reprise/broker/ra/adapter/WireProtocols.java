@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.adapter;
 
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.wire.Protocol;
 import io.reprise.broker.ra.amqp.AmqpTransport;
 import io.reprise.broker.ra.mqtt.MqttProtocol;
@@ -18,7 +18,7 @@ public final class WireProtocols {
     private WireProtocols() {}
 
     /** Opens the listeners that the settings enable. */
-    public static WireServer start(Broker broker, WireSettings settings, WireHost host) {
+    public static WireServer start(BrokerSpi broker, WireSettings settings, WireHost host) {
         Map<Protocol, Function<WireContext, WireProtocol>> protocols = new EnumMap<>(Protocol.class);
         protocols.put(Protocol.MQTT, MqttProtocol::new);
         protocols.put(Protocol.AMQP, context -> AmqpTransport::accept);

@@ -5,7 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.reprise.broker.model.consumer.RemoteConnection;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.publish.Publisher;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.QueuedPublisher;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.wire.CloseReason;
 import io.reprise.broker.ra.wire.WireClient;
 import io.reprise.broker.ra.wire.WireConnection;
@@ -29,7 +30,7 @@ import org.apache.qpid.protonj2.types.transactions.Coordinator;
 final class AmqpConnection {
     private final AmqpTransport transport;
     private final WireConnection wire;
-    private final MessageVpn vpn;
+    private final VpnSpi vpn;
     private final Nodes nodes;
     private final Publisher publisher;
     private final RemoteConnection consumers;
@@ -46,7 +47,7 @@ final class AmqpConnection {
         wire = transport.wire();
         vpn = wire.opened(containerId);
         nodes = new Nodes(wire.context(), client, vpn, containerId);
-        publisher = vpn.openPublisher(wire.context().blocking());
+        publisher = new QueuedPublisher(vpn, wire.context().blocking());
         consumers =
                 vpn.openRemoteConnection(wire.outbound().whenRoom(wire.context().blocking()));
         commits = new Commits(wire, transport.reader());
@@ -204,7 +205,7 @@ final class AmqpConnection {
         return transport;
     }
 
-    MessageVpn vpn() {
+    VpnSpi vpn() {
         return vpn;
     }
 

@@ -12,9 +12,9 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.ra.amqp.message.Address;
 import io.reprise.broker.ra.jms.ConsumerFlows;
 import io.reprise.broker.ra.jms.ConsumerRequest;
@@ -38,13 +38,13 @@ import org.jspecify.annotations.Nullable;
 final class Nodes {
     private final WireContext context;
     private final WireClient client;
-    private final MessageVpn vpn;
+    private final VpnSpi vpn;
     private final Caller caller;
     private final String containerId;
     private final String origin;
     private final Map<String, Runnable> temporaryDeletions = new HashMap<>();
 
-    Nodes(WireContext context, WireClient client, MessageVpn vpn, String containerId) {
+    Nodes(WireContext context, WireClient client, VpnSpi vpn, String containerId) {
         this.context = context;
         this.client = client;
         this.vpn = vpn;

@@ -3,7 +3,7 @@ package io.reprise.broker.ra.environment;
 import io.reprise.broker.model.management.Activations;
 import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.management.Events;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.ra.wire.WireServer;
 import io.reprise.broker.ra.xa.BranchRegistry;
 import java.util.function.Supplier;
@@ -24,7 +24,7 @@ public final class AdapterCommons {
     private int adapters;
     private @Nullable WireServer listeners;
 
-    AdapterCommons(Broker broker) {
+    AdapterCommons(BrokerSpi broker) {
         branches = BranchRegistry.of(broker);
         health = new AdapterHealth(broker);
         activations = broker.shared(Activations.class, Activations::new);

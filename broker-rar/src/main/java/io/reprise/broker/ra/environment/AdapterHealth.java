@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.environment;
 
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.HealthCheck;
 import java.util.Map;
 import java.util.Set;
@@ -17,10 +17,10 @@ public final class AdapterHealth {
     /** The VPN of each troubled activation that is unbound. */
     private final Map<String, String> unboundIn = new TreeMap<>();
 
-    private final Broker broker;
+    private final BrokerSpi broker;
     private int activations;
 
-    AdapterHealth(Broker broker) {
+    AdapterHealth(BrokerSpi broker) {
         this.broker = broker;
         report();
     }

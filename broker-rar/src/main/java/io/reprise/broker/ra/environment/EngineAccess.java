@@ -3,8 +3,8 @@ package io.reprise.broker.ra.environment;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.BrokerLocator;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.ra.xa.BrokerVpnAccess;
 import io.reprise.broker.ra.xa.VpnAccess;
 import java.lang.System.Logger;
@@ -36,11 +36,11 @@ public final class EngineAccess {
         this.lookup = lookup;
     }
 
-    private record Found(Broker broker, AdapterCommons commons) {}
+    private record Found(BrokerSpi broker, AdapterCommons commons) {}
 
     /** How the bean is found; throws while it is not there. */
     public interface Lookup {
-        BrokerLocator locator() throws Exception;
+        EngineLocator locator() throws Exception;
     }
 
     /** Begins to look. */
@@ -58,7 +58,7 @@ public final class EngineAccess {
      *
      * @throws BrokerException {@code VPN_STARTING} if it is not there yet, {@code VPN_DOWN} if the adapter has stopped
      */
-    public Broker broker() {
+    public BrokerSpi broker() {
         return required().broker();
     }
 
@@ -124,14 +124,14 @@ public final class EngineAccess {
             return;
         }
         try {
-            enter(lookup.locator().broker());
+            enter(lookup.locator().engine());
         } catch (Exception e) {
             complain(e);
             works.after(LOOKUP_INTERVAL, this::attempt);
         }
     }
 
-    private void enter(Broker there) {
+    private void enter(BrokerSpi there) {
         AdapterCommons commons = there.shared(AdapterCommons.class, () -> new AdapterCommons(there));
         List<Consumer<AdapterCommons>> listeners;
         synchronized (this) {
@@ -154,7 +154,7 @@ public final class EngineAccess {
         if (attempts == COMPLAIN_AFTER_ATTEMPTS) {
             LOG.log(
                     Level.WARNING,
-                    "the adapter has not found the broker at " + BrokerLocator.JNDI_NAME + " for "
+                    "the adapter has not found the broker at " + EngineLocator.JNDI_NAME + " for "
                             + LOOKUP_INTERVAL.multipliedBy(attempts).toSeconds() + " s and keeps trying: " + e);
         }
     }
@@ -162,7 +162,7 @@ public final class EngineAccess {
     /** A deployment that failed half-way may have started an engine that nobody has found yet. */
     private void lastAttempt() {
         try {
-            enter(lookup.locator().broker());
+            enter(lookup.locator().engine());
         } catch (Exception e) {
             LOG.log(Level.DEBUG, "no broker to close", e);
         }

@@ -2,7 +2,7 @@ package io.reprise.broker.ra.environment;
 
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.Credentials;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 
 /**
  * A user name and its password as an application or its configuration gives them. Immutable.
@@ -19,7 +19,7 @@ public record Login(String username, String password) {
      * @throws io.reprise.broker.model.error.BrokerException {@code UNAUTHORIZED} if the password is wrong, {@code VPN_STARTING} if that
      *     can't be told yet
      */
-    public ClientIdentity identity(Broker broker) {
+    public ClientIdentity identity(BrokerSpi broker) {
         return broker.shared(Credentials.class, Credentials::new).login(username, password);
     }
 

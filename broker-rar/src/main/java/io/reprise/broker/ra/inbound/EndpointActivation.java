@@ -10,7 +10,7 @@ import io.reprise.broker.model.management.ActivationState;
 import io.reprise.broker.model.management.ActivationView;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.EventCode;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Coordination;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot;
 import io.reprise.broker.ra.environment.AdapterCommons;
@@ -283,7 +283,7 @@ public final class EndpointActivation implements Activation {
         }
         boolean starting = false;
         try {
-            Broker broker = environment.engine().broker();
+            BrokerSpi broker = environment.engine().broker();
             starting = grace.shouldWait(broker, vpn()) || !bindIfOwned(broker);
             if (starting) {
                 health().unbound(name, vpn(), endpoint.destination() + ": the VPN is starting");
@@ -304,7 +304,7 @@ public final class EndpointActivation implements Activation {
     }
 
     /** Returns false while a cluster is replacing the VPN's owner. */
-    private boolean bindIfOwned(Broker broker) {
+    private boolean bindIfOwned(BrokerSpi broker) {
         try {
             clustered = broker.coordination().isPresent();
             if (clustered) {
@@ -321,7 +321,7 @@ public final class EndpointActivation implements Activation {
         }
     }
 
-    private void bind(Broker broker) {
+    private void bind(BrokerSpi broker) {
         int sessions = settings.delivery().maxSession();
         Flow flow = endpoint.bind(broker);
         FlowDelivery made = new FlowDelivery(flow, sessions, this::sessionClosed);

@@ -6,9 +6,9 @@ import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.ra.artemis.ArtemisNames;
 import io.reprise.broker.ra.inbound.ResolvedDestination.Source;
 import io.reprise.broker.ra.jms.DeclaredQueues;
@@ -61,11 +61,11 @@ final class EndpointBinding {
      * @throws ReplayRefusedException if it wants a replay that it can't have: to try again is of no use
      * @throws BrokerException if it can't be, now
      */
-    Flow bind(Broker broker) {
+    Flow bind(BrokerSpi broker) {
         lookAgain();
         Caller caller =
                 Caller.client(destination.vpnName(), settings.identity().login().identity(broker));
-        MessageVpn vpn = broker.routing().connect(caller);
+        VpnSpi vpn = broker.routing().open(caller);
         DeclaredQueues queues = new DeclaredQueues(vpn, broker.routing().endpoints(caller));
         Flow flow = switch (destination.source()) {
             case ENDPOINT ->
@@ -86,7 +86,7 @@ final class EndpointBinding {
     }
 
     /** The endpoint stays while the activation lives, also while it is paused: its messages gather. */
-    private Flow temporary(Broker broker, Caller caller) {
+    private Flow temporary(BrokerSpi broker, Caller caller) {
         ActivationSettings.Flow wanted = settings.flow();
         TemporaryEndpoint mine = held;
         if (mine == null) {
@@ -105,7 +105,7 @@ final class EndpointBinding {
                     "",
                     wanted.prefetch(),
                     settings.redelivery(destination.declared()));
-            return broker.redelivery().bind(caller, request);
+            return broker.redelivery().bindFlow(caller, request);
         } catch (BrokerException e) {
             if (e.code() == ErrorCode.NOT_FOUND) {
                 release(); // the VPN was opened anew while this was paused: the next attempt makes another
@@ -114,7 +114,7 @@ final class EndpointBinding {
         }
     }
 
-    private Flow live(MessageVpn vpn) {
+    private Flow live(VpnSpi vpn) {
         ActivationSettings.Flow wanted = settings.flow();
         return LiveFlow.open(
                 vpn, destination.topic(), wanted.live().orElseThrow(), wanted.selector(), clientName, place);

@@ -13,8 +13,8 @@ import io.reprise.broker.model.error.Idempotent;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.jms.DeclaredQueues;
 import java.lang.System.Logger;
@@ -28,7 +28,7 @@ import java.util.Optional;
 final class EndpointSetup {
     private static final Logger LOG = SafeLogger.of(EndpointSetup.class);
 
-    private final Broker broker;
+    private final BrokerSpi broker;
     private final Caller caller;
     private final DeclaredQueues declaredQueues;
     private final EndpointAdministration endpoints;
@@ -36,7 +36,7 @@ final class EndpointSetup {
     private final ActivationSettings settings;
 
     EndpointSetup(
-            Broker broker,
+            BrokerSpi broker,
             Caller caller,
             DeclaredQueues declaredQueues,
             ResolvedDestination destination,
@@ -68,7 +68,7 @@ final class EndpointSetup {
                 wanted.prefetch(),
                 settings.redelivery(limited),
                 destination.subscriptions());
-        return broker.redelivery().bind(caller, request);
+        return broker.redelivery().bindFlow(caller, request);
     }
 
     /** Also applies to an existing endpoint, because a sender may have created it first. */

@@ -2,7 +2,7 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Coordination;
 import java.time.Duration;
 
@@ -24,17 +24,17 @@ final class StartupGrace {
     }
 
     /** Whether to bind again after {@link #POLL_INTERVAL}, without counting an attempt, because a cluster is replacing the owner. */
-    boolean awaitsOwner(Broker broker, ErrorCode cause) {
+    boolean awaitsOwner(BrokerSpi broker, ErrorCode cause) {
         return broker.coordination().isPresent() && Coordination.isFailover(cause) && failoverPollsLeft-- > 0;
     }
 
     /** Whether to ask again after {@link #POLL_INTERVAL} instead of binding. Once false, it stays false. */
-    boolean shouldWait(Broker broker, String vpn) {
+    boolean shouldWait(BrokerSpi broker, String vpn) {
         pollsLeft = pollsLeft > 0 && isStarting(broker, vpn) ? pollsLeft - 1 : 0;
         return pollsLeft > 0;
     }
 
-    private static boolean isStarting(Broker broker, String vpn) {
+    private static boolean isStarting(BrokerSpi broker, String vpn) {
         try {
             broker.requireStarted(vpn);
             return false;

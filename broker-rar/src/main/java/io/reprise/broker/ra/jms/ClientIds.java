@@ -2,8 +2,8 @@ package io.reprise.broker.ra.jms;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.ClusterLock;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.LockSpi;
 import jakarta.jms.InvalidClientIDException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The client ids in use on one broker or cluster. Within a VPN each names one connection at a time [JMS 3.1 §6.1.2]. Thread-safe. */
 public final class ClientIds {
-    private final Broker broker;
+    private final BrokerSpi broker;
     private final Set<Key> inUse = ConcurrentHashMap.newKeySet();
 
     private record Key(String vpnName, String clientId) {
@@ -22,11 +22,11 @@ public final class ClientIds {
         }
     }
 
-    private ClientIds(Broker broker) {
+    private ClientIds(BrokerSpi broker) {
         this.broker = broker;
     }
 
-    public static ClientIds of(Broker broker) {
+    public static ClientIds of(BrokerSpi broker) {
         return broker.shared(ClientIds.class, () -> new ClientIds(broker));
     }
 
@@ -61,7 +61,7 @@ public final class ClientIds {
     private final class Reservation {
         private final Key key;
         private final Consumer<BrokerException> displaced;
-        private @Nullable ClusterLock lock;
+        private @Nullable LockSpi lock;
         private volatile boolean freed;
 
         Reservation(Key key, Consumer<BrokerException> displaced) {

@@ -7,9 +7,9 @@ import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.ra.jms.message.MessageIds;
 import io.reprise.broker.ra.jms.options.DestinationOptions;
 import java.time.InstantSource;
@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Translates a connection's requests for consumers, browsers and temporary queues into calls of the broker. Thread-safe. */
 final class ConsumerBinding {
-    private final MessageVpn vpn;
-    private final Broker broker;
+    private final VpnSpi vpn;
+    private final BrokerSpi broker;
     private final Caller caller;
     private final DeclaredQueues declaredQueues;
     private final JmsConnectionInfo connection;
@@ -28,7 +28,7 @@ final class ConsumerBinding {
     private volatile boolean noLocalUsed;
 
     /** @param clock from which relative times of replays count back */
-    ConsumerBinding(MessageVpn vpn, Broker broker, Caller caller, JmsConnectionInfo connection, InstantSource clock) {
+    ConsumerBinding(VpnSpi vpn, BrokerSpi broker, Caller caller, JmsConnectionInfo connection, InstantSource clock) {
         this.vpn = vpn;
         this.broker = broker;
         this.caller = caller;

@@ -12,10 +12,10 @@ import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.ra.jms.ConsumerRequest.Kind;
 import io.reprise.broker.ra.jms.options.DestinationOptions;
 import io.reprise.broker.ra.jms.options.ReplayWish;
@@ -30,7 +30,7 @@ import java.util.List;
  *
  * @param clock from which relative replay times count back
  */
-public record ConsumerFlows(Broker broker, Caller caller, MessageVpn vpn, InstantSource clock) {
+public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, InstantSource clock) {
     /**
      * Binds a consumer and starts the replay that it asks for. Blocks.
      *
@@ -106,7 +106,7 @@ public record ConsumerFlows(Broker broker, Caller caller, MessageVpn vpn, Instan
     private Flow bind(ConsumerRequest request, EndpointKind kind, String name, List<TopicFilter> topics) {
         String selector = kind == EndpointKind.QUEUE ? request.selector() : "";
         return broker.redelivery()
-                .bind(
+                .bindFlow(
                         caller,
                         new BindRequest(
                                 kind,

@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.jms;
 
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.ra.jms.options.DestinationOptions;
 
 /**
@@ -47,7 +47,7 @@ public record ConsumerRequest(
     }
 
     /** Adds a condition to a selector, which is checked first so that a syntax error refers to the application's own text. */
-    public static String narrowed(MessageVpn vpn, String selector, String condition) {
+    public static String narrowed(VpnSpi vpn, String selector, String condition) {
         vpn.selector(selector);
         return selector.isEmpty() ? condition : "(" + condition + ") AND (" + selector + ")";
     }

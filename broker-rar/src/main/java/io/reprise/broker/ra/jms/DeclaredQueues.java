@@ -8,8 +8,8 @@ import io.reprise.broker.model.error.Idempotent;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.ra.artemis.ArtemisNames;
 import io.reprise.broker.ra.artemis.ArtemisServer;
 import jakarta.jms.JMSException;
@@ -27,17 +27,17 @@ import org.jspecify.annotations.Nullable;
 public final class DeclaredQueues {
     private static final Logger LOG = SafeLogger.of(DeclaredQueues.class);
 
-    private final MessageVpn vpn;
+    private final VpnSpi vpn;
     private final EndpointAdministration endpoints;
     private final @Nullable RecentQueues recent;
 
     /** @param vpn the client's view, whose access rules apply */
-    public DeclaredQueues(MessageVpn vpn, EndpointAdministration endpoints) {
+    public DeclaredQueues(VpnSpi vpn, EndpointAdministration endpoints) {
         this(vpn, endpoints, null);
     }
 
     /** @param recent spares sends the lookup; null to look up every time */
-    DeclaredQueues(MessageVpn vpn, EndpointAdministration endpoints, @Nullable RecentQueues recent) {
+    DeclaredQueues(VpnSpi vpn, EndpointAdministration endpoints, @Nullable RecentQueues recent) {
         this.recent = recent;
         this.vpn = vpn;
         this.endpoints = endpoints;

@@ -5,7 +5,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.ra.jms.message.BodilessMessage;
 import io.reprise.broker.ra.jms.message.InboundMessages;
 import io.reprise.broker.ra.jms.message.MessageContext;
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What the client library does its work through: one connection's sessions over the seam, in the broker's own JVM. Thread-safe. */
 final class InVmProvider extends ImmediateProvider implements ListenerDelivery.Failures {
-    private final MessageVpn vpn;
+    private final VpnSpi vpn;
     private final ConsumerBinding binding;
     private final JmsConnectionInfo connection;
     private final Executor executor;
@@ -58,7 +58,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
      * @param executor runs wake-ups of listeners, and outcomes of sends and acknowledgements not waited for
      */
     InVmProvider(
-            MessageVpn vpn,
+            VpnSpi vpn,
             ConsumerBinding binding,
             JmsConnectionInfo connection,
             Executor executor,
@@ -83,7 +83,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
         return branch;
     }
 
-    MessageVpn vpn() {
+    VpnSpi vpn() {
         return vpn;
     }
 

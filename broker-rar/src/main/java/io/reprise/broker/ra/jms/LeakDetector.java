@@ -1,7 +1,7 @@
 package io.reprise.broker.ra.jms;
 
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import java.lang.ref.Cleaner;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -22,7 +22,7 @@ public final class LeakDetector {
         void cancel();
     }
 
-    public static LeakDetector of(Broker broker) {
+    public static LeakDetector of(BrokerSpi broker) {
         return broker.shared(LeakDetector.class, LeakDetector::new);
     }
 

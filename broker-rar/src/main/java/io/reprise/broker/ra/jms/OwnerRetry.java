@@ -2,9 +2,9 @@ package io.reprise.broker.ra.jms;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnEndListeners;
 import io.reprise.broker.model.vpn.Coordination;
-import io.reprise.broker.model.vpn.VpnEndListeners;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Repeats a step on a cluster's workers until the VPN has an owner that accepts it. Thread-safe. */
-record OwnerRetry(Broker broker, String vpnName) {
+record OwnerRetry(BrokerSpi broker, String vpnName) {
     private static final long INTERVAL_MILLIS = 50;
 
     /**

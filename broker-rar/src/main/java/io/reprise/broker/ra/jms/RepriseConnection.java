@@ -1,10 +1,10 @@
 package io.reprise.broker.ra.jms;
 
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnEndListeners;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.model.vpn.VpnEndListeners;
 import io.reprise.broker.ra.jms.message.MessageIds;
 import io.reprise.broker.ra.jms.session.AcknowledgeMode;
 import io.reprise.broker.ra.jms.session.BranchSeat;
@@ -63,16 +63,16 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
      * @param executor runs wake-ups of listeners and outcomes that are not waited for; never called while it closes
      * @throws JMSException if the client id can't be one
      */
-    public static RepriseConnection open(Broker broker, Caller caller, ConnectionSettings settings, Executor executor)
-            throws JMSException {
+    public static RepriseConnection open(
+            BrokerSpi broker, Caller caller, ConnectionSettings settings, Executor executor) throws JMSException {
         return open(broker, caller, settings, executor, RepriseConnection::new);
     }
 
     static <C extends RepriseConnection> C open(
-            Broker broker, Caller caller, ConnectionSettings settings, Executor executor, Constructor<C> constructor)
+            BrokerSpi broker, Caller caller, ConnectionSettings settings, Executor executor, Constructor<C> constructor)
             throws JMSException {
         JmsConnectionInfo info = info(settings);
-        MessageVpn vpn = broker.routing().connect(caller);
+        VpnSpi vpn = broker.routing().open(caller);
         ConsumerBinding binding = new ConsumerBinding(vpn, broker, caller, info, InstantSource.system());
         InVmProvider provider = new InVmProvider(vpn, binding, info, executor, settings);
         Thread thread = Thread.currentThread();
@@ -130,7 +130,7 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
      * Registers a connection that no pool manages. Its client id is reserved, its exception listener is notified when the VPN ends,
      * and it is released if the application drops it. The broker references it only weakly.
      */
-    synchronized void registerWith(Broker broker) throws JMSException {
+    synchronized void registerWith(BrokerSpi broker) throws JMSException {
         ConnectionResources resources = provider.resources();
         String vpnName = provider.vpn().name();
         clientIds = ClientIds.of(broker);

@@ -2,7 +2,7 @@ package io.reprise.broker.ra.jms;
 
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.jms.session.AcknowledgeMode;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Connections to one VPN of a broker in this JVM, without a container. Thread-safe. */
 public final class RepriseConnectionFactory extends FactoryOverloads {
-    private final Supplier<? extends Broker> broker;
+    private final Supplier<? extends BrokerSpi> broker;
     private final String vpnName;
     private final ConnectionSettings settings;
     private final Executor executor;
@@ -36,7 +36,7 @@ public final class RepriseConnectionFactory extends FactoryOverloads {
      *     block; must be running as long as connections are open
      */
     public RepriseConnectionFactory(
-            Supplier<? extends Broker> broker, String vpnName, ConnectionSettings settings, Executor executor) {
+            Supplier<? extends BrokerSpi> broker, String vpnName, ConnectionSettings settings, Executor executor) {
         this.broker = broker;
         this.vpnName = vpnName;
         this.settings = settings;
@@ -103,10 +103,10 @@ public final class RepriseConnectionFactory extends FactoryOverloads {
     private <C extends RepriseConnection> C open(
             @Nullable String userName,
             @Nullable String password,
-            Function<Broker, RepriseConnection.Constructor<C>> kind)
+            Function<BrokerSpi, RepriseConnection.Constructor<C>> kind)
             throws JMSException {
         try {
-            Broker current = broker.get();
+            BrokerSpi current = broker.get();
             ClientIdentity client =
                     new Login(userName == null ? "" : userName, password == null ? "" : password).identity(current);
             C connection = RepriseConnection.open(
@@ -118,7 +118,7 @@ public final class RepriseConnectionFactory extends FactoryOverloads {
         }
     }
 
-    private static void register(RepriseConnection connection, Broker broker) throws JMSException {
+    private static void register(RepriseConnection connection, BrokerSpi broker) throws JMSException {
         try {
             connection.registerWith(broker);
         } catch (JMSException e) {

@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.jms;
 
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.ra.jms.session.SessionParticipant;
 import io.reprise.broker.ra.xa.BranchRegistry;
 import io.reprise.broker.ra.xa.BrokerVpnAccess;
@@ -19,7 +19,7 @@ import org.apache.qpid.jms.meta.JmsSessionId;
 final class RepriseXaConnection extends RepriseConnection implements XAQueueConnection, XATopicConnection {
     private final VpnAccess access;
 
-    RepriseXaConnection(InVmProvider provider, Broker broker) throws JMSException {
+    RepriseXaConnection(InVmProvider provider, BrokerSpi broker) throws JMSException {
         super(provider);
         BranchRegistry branches = BranchRegistry.of(broker);
         this.access =

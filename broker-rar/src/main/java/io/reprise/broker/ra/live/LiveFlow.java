@@ -11,8 +11,8 @@ import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class LiveFlow implements Flow {
-    private final MessageVpn vpn;
+    private final VpnSpi vpn;
     private final LiveRequest wanted;
     private final Predicate<Message> selected;
     private final LivePlace place;
@@ -55,7 +55,7 @@ public final class LiveFlow implements Flow {
     private boolean closed;
     private String endReason = "";
 
-    private LiveFlow(MessageVpn vpn, LiveRequest wanted, String selector, LivePlace place) {
+    private LiveFlow(VpnSpi vpn, LiveRequest wanted, String selector, LivePlace place) {
         this.vpn = vpn;
         this.wanted = wanted;
         this.selected = vpn.selector(selector);
@@ -73,7 +73,7 @@ public final class LiveFlow implements Flow {
      * @throws BrokerException if it can't be; then nothing has changed
      */
     public static LiveFlow open(
-            MessageVpn vpn, TopicFilter topic, LiveWish wish, String selector, String clientName, LivePlace place) {
+            VpnSpi vpn, TopicFilter topic, LiveWish wish, String selector, String clientName, LivePlace place) {
         LiveRequest wanted = new LiveRequest(
                 List.of(topic),
                 wish.start(),

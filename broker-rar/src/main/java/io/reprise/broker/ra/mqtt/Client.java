@@ -1,11 +1,11 @@
 package io.reprise.broker.ra.mqtt;
 
 import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 
 /** A connection that has logged in, as its session sees it. */
-record Client(ConnectRequest request, ClientIdentity identity, MessageVpn vpn, ClientSocket socket, Packets packets) {
+record Client(ConnectRequest request, ClientIdentity identity, VpnSpi vpn, ClientSocket socket, Packets packets) {
     String id() {
         return request.clientId();
     }

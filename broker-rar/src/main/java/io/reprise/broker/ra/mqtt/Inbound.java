@@ -12,6 +12,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.Publisher;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.QueuedPublisher;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.HashMap;
 import java.util.Map;
@@ -48,7 +49,7 @@ final class Inbound {
         this.sources = sources;
         this.close = close;
         client = context.client();
-        publisher = client.vpn().openPublisher(context.wire().blocking());
+        publisher = new QueuedPublisher(client.vpn(), context.wire().blocking());
         origin = MessageMapping.origin(client.id());
     }
 

@@ -6,8 +6,8 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.session.SessionChange;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.OptionalLong;
 
 /** Publishes the will of a session without a connection, and ends the session. Works only from its records, so also after a restart. */
@@ -56,9 +56,9 @@ record OfflineSession(SessionStore store, SessionQueues queues) {
     private void publish(Will will, ClientIdentity owner) {
         SessionChange removal = store.remove(SessionStore.WILL);
         try {
-            MessageVpn vpn = store.broker()
+            VpnSpi vpn = store.broker()
                     .routing()
-                    .connect(Caller.client(store.id().vpn(), owner))
+                    .open(Caller.client(store.id().vpn(), owner))
                     .named(store.id().clientId());
             if (will.message().deliveryMode().isGuaranteed()) {
                 vpn.commit(store.fenced(WorkUnit.publishing(will.message()).change(removal)))

@@ -1,10 +1,11 @@
 package io.reprise.broker.ra.mqtt;
 
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.ClusterLock;
-import io.reprise.broker.model.vpn.Coordination;
-import io.reprise.broker.model.vpn.QueueChange;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.CoordinationSpi;
+import io.reprise.broker.model.spi.LockHolderSpi;
+import io.reprise.broker.model.spi.LockSpi;
+import io.reprise.broker.model.spi.QueueChange;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -14,19 +15,19 @@ import org.jspecify.annotations.Nullable;
  * single server it is always granted. Used only on its session's executor.
  */
 final class SessionLock {
-    private final Optional<Coordination> cluster;
-    private final Broker broker;
+    private final Optional<CoordinationSpi> cluster;
+    private final BrokerSpi broker;
     private final SessionId id;
     private final Runnable interrupted;
-    private @Nullable ClusterLock lock;
+    private @Nullable LockSpi lock;
 
     /** Outlasts {@link #release}, so that work which finishes late is still fenced. */
-    private @Nullable ClusterLock latest;
+    private @Nullable LockSpi latest;
 
     private Events events = new Events();
 
     /** @param interrupted runs on any thread when there is a new {@link #interruption} */
-    SessionLock(Broker broker, SessionId id, Runnable interrupted) {
+    SessionLock(BrokerSpi broker, SessionId id, Runnable interrupted) {
         cluster = broker.coordination();
         this.broker = broker;
         this.id = id;
@@ -77,7 +78,7 @@ final class SessionLock {
         }
     }
 
-    private final class Events implements ClusterLock.Holder {
+    private final class Events implements LockHolderSpi {
         private final AtomicReference<@Nullable Reason> interruption = new AtomicReference<>();
 
         @Override

@@ -10,11 +10,12 @@ import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.endpoint.RejectToSender;
 import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.spi.CoordinationSpi;
+import io.reprise.broker.model.spi.LockSpi;
+import io.reprise.broker.model.spi.QueueChange;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.ClusterLock;
-import io.reprise.broker.model.vpn.Coordination;
-import io.reprise.broker.model.vpn.QueueChange;
 import io.reprise.broker.ra.wire.WireClient;
 import io.reprise.broker.ra.wire.WireContext;
 import java.security.MessageDigest;
@@ -140,19 +141,19 @@ final class SessionQueues {
 
     private void withGroupLock(String vpn, String name, Runnable action) {
         synchronized (groupLocks.get(Math.floorMod(name.hashCode(), groupLocks.size()))) {
-            Optional<ClusterLock> lock = context.broker().coordination().map(cluster -> awaitLock(cluster, vpn, name));
+            Optional<LockSpi> lock = context.broker().coordination().map(cluster -> awaitLock(cluster, vpn, name));
             try {
                 action.run();
             } finally {
-                lock.ifPresent(ClusterLock::close);
+                lock.ifPresent(LockSpi::close);
             }
         }
     }
 
     /** Another node holds the lock for at most two commits, or until its link ends. */
-    private static ClusterLock awaitLock(Coordination cluster, String vpn, String name) {
+    private static LockSpi awaitLock(CoordinationSpi cluster, String vpn, String name) {
         while (true) {
-            Optional<ClusterLock> lock = cluster.tryLock(vpn, name, "", ClusterLock.Holder.NONE);
+            Optional<LockSpi> lock = cluster.tryLock(vpn, name, "", ClusterLock.Holder.NONE);
             if (lock.isPresent()) {
                 return lock.get();
             }

@@ -3,14 +3,14 @@ package io.reprise.broker.ra.mqtt;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.session.SessionChange;
 import io.reprise.broker.model.session.SessionRecords;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The durable records of one session. Commits block. Every unit that changes them must pass through the fence. */
-record SessionStore(Broker broker, SessionId id, SessionLock lock) {
+record SessionStore(BrokerSpi broker, SessionId id, SessionLock lock) {
     static final String HEADER = "session";
     static final String WILL = "will";
 
@@ -27,7 +27,7 @@ record SessionStore(Broker broker, SessionId id, SessionLock lock) {
     static final String OUTBOUND = "out/";
 
     /** Returns a store for reading, which takes no lock. */
-    static SessionStore forReading(Broker broker, SessionId id) {
+    static SessionStore forReading(BrokerSpi broker, SessionId id) {
         return new SessionStore(broker, id, new SessionLock(broker, id, () -> {}));
     }
 

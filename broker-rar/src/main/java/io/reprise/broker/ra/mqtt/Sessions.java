@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.session.SessionRecords;
-import io.reprise.broker.model.vpn.Coordination;
+import io.reprise.broker.model.spi.CoordinationSpi;
 import io.reprise.broker.ra.wire.WireContext;
 import java.util.List;
 import java.util.Map;
@@ -141,7 +141,7 @@ final class Sessions {
     /** Changes when sessions may have lost their connections or timers. A single server has new records after each recovery. */
     private Optional<Object> term(String vpn) {
         try {
-            Optional<Coordination> cluster = context.broker().coordination();
+            Optional<CoordinationSpi> cluster = context.broker().coordination();
             if (cluster.isEmpty()) {
                 return Optional.of(records(vpn));
             }

@@ -95,7 +95,7 @@ final class Sources {
         Flow flow = context.wire()
                 .broker()
                 .redelivery()
-                .bind(client.caller(), new BindRequest(EndpointKind.QUEUE, queue, client.id()));
+                .bindFlow(client.caller(), new BindRequest(EndpointKind.QUEUE, queue, client.id()));
         try {
             bound.put(filter, new Source(filter, flow, connection));
         } catch (RuntimeException e) {

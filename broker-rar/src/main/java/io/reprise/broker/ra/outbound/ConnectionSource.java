@@ -1,7 +1,7 @@
 package io.reprise.broker.ra.outbound;
 
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.jms.JmsErrors;
@@ -135,7 +135,7 @@ final class ConnectionSource {
         }
     }
 
-    private Broker broker() {
+    private BrokerSpi broker() {
         return factory.adapter().environment().engine().broker();
     }
 }

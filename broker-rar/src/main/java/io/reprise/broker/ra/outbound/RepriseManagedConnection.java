@@ -1,9 +1,9 @@
 package io.reprise.broker.ra.outbound;
 
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnEndListeners;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.VpnEndListeners;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterEnvironments;
 import io.reprise.broker.ra.environment.Login;
@@ -262,7 +262,7 @@ final class RepriseManagedConnection implements ManagedConnection {
     private RepriseConnection connect() throws JMSException {
         try {
             AdapterEnvironment environment = adapter.environment();
-            Broker broker = environment.engine().broker();
+            BrokerSpi broker = environment.engine().broker();
             RepriseConnection opened = RepriseConnection.open(
                     broker, Caller.client(vpnName, login.identity(broker)), settings, environment.shortTasks());
             opened.branch().refuseWorkWhen(environment.transactions()::isRolledBack);

@@ -4,6 +4,7 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.Credentials;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.wire.CloseReason;
 import java.util.ArrayList;
@@ -20,12 +21,12 @@ import org.jspecify.annotations.Nullable;
 final class Logins {
     private static final Pattern WITH_VPN = Pattern.compile("vpn:([^:]+):(.*)", Pattern.DOTALL);
 
-    private final Broker broker;
+    private final BrokerSpi broker;
     private final String anonymousUsername;
     private final BooleanSupplier serverSuspended;
     private volatile boolean suspended = true;
 
-    Logins(Broker broker, String anonymousUsername, BooleanSupplier serverSuspended) {
+    Logins(BrokerSpi broker, String anonymousUsername, BooleanSupplier serverSuspended) {
         this.broker = broker;
         this.anonymousUsername = anonymousUsername;
         this.serverSuspended = serverSuspended;

@@ -15,7 +15,7 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.memory.MemoryAccount;
 import io.reprise.broker.model.memory.MemoryHolder;
 import io.reprise.broker.model.memory.MemoryUse;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.wire.CloseReason;
 import io.reprise.broker.model.wire.ConnectionView;
 import io.reprise.broker.model.wire.ListenerView;
@@ -158,7 +158,7 @@ public final class WireConnection {
     }
 
     /** Ends the handshake, lists the connection for administrators, and returns the VPN under the client's name. */
-    public MessageVpn opened(String clientId) {
+    public VpnSpi opened(String clientId) {
         WireClient admitted = Objects.requireNonNull(client, "The client has not logged in");
         watch.handshakeCompleted();
         if (isOpen()) {
@@ -347,6 +347,11 @@ public final class WireConnection {
 
         Holder(BooleanSupplier clientAtFault) {
             this.clientAtFault = clientAtFault;
+        }
+
+        @Override
+        public int dropDirect() {
+            return 0;
         }
 
         @Override

@@ -6,9 +6,9 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.memory.MemoryBudget;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.ThreadFailures;
 import io.reprise.broker.model.wire.WireRegistry;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -17,7 +17,7 @@ import java.util.concurrent.ScheduledExecutorService;
 
 /** The services that all connections share. Thread-safe. */
 public final class WireContext {
-    private final Broker broker;
+    private final BrokerSpi broker;
     private final WireSettings settings;
     private final WireHost host;
     private final WireThreads threads;
@@ -26,7 +26,7 @@ public final class WireContext {
     private final MemoryBudget memory;
     private final Logins logins;
 
-    WireContext(Broker broker, WireSettings settings, WireHost host) {
+    WireContext(BrokerSpi broker, WireSettings settings, WireHost host) {
         this.broker = broker;
         this.settings = settings;
         this.host = host;
@@ -38,7 +38,7 @@ public final class WireContext {
         threads = WireThreads.start(host.threads(), ThreadFailures.of(broker));
     }
 
-    public Broker broker() {
+    public BrokerSpi broker() {
         return broker;
     }
 

@@ -4,7 +4,7 @@ import io.netty.channel.Channel;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.wire.CloseReason;
 import io.reprise.broker.model.wire.ListenerView;
 import io.reprise.broker.model.wire.Protocol;
@@ -46,7 +46,7 @@ public final class WireServer implements AutoCloseable {
 
     /** Opens the enabled listeners. One that cannot be opened raises an alarm and is tried again every second. */
     public static WireServer start(
-            Broker broker,
+            BrokerSpi broker,
             WireSettings settings,
             WireHost host,
             Map<Protocol, Function<WireContext, WireProtocol>> factories) {

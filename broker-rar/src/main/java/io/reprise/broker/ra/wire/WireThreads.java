@@ -3,7 +3,7 @@ package io.reprise.broker.ra.wire;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.reprise.broker.model.vpn.ThreadFailures;
+import io.reprise.broker.model.spi.ThreadFailures;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;

@@ -7,7 +7,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.CommitOutcome.Unknown;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -173,8 +173,8 @@ final class BranchDecision {
     }
 
     /** Not reaching the engine is a definite no; anything thrown once it was asked means not knowing. */
-    private CommitOutcome ask(Function<MessageVpn, CommitOutcome> question) {
-        MessageVpn vpn;
+    private CommitOutcome ask(Function<VpnSpi, CommitOutcome> question) {
+        VpnSpi vpn;
         try {
             vpn = access.vpn();
             if (!waitsInOutage) {

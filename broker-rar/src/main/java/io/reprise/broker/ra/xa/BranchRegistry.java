@@ -1,7 +1,7 @@
 package io.reprise.broker.ra.xa;
 
-import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.VpnEndListeners;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnEndListeners;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import javax.transaction.xa.Xid;
@@ -25,7 +25,7 @@ public final class BranchRegistry {
     }
 
     /** Returns the broker's registry, creating it on first use. */
-    public static BranchRegistry of(Broker broker) {
+    public static BranchRegistry of(BrokerSpi broker) {
         VpnEndListeners ends = broker.shared(VpnEndListeners.class, VpnEndListeners::new);
         return broker.shared(
                 BranchRegistry.class,

@@ -1,7 +1,7 @@
 package io.reprise.broker.ra.xa;
 
-import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -10,10 +10,10 @@ import java.util.function.Supplier;
  *
  * @param broker throws while the engine is not running
  */
-public record BrokerVpnAccess(Supplier<Broker> broker, Supplier<BranchRegistry> registry, String name)
+public record BrokerVpnAccess(Supplier<BrokerSpi> broker, Supplier<BranchRegistry> registry, String name)
         implements VpnAccess {
     @Override
-    public MessageVpn vpn() {
+    public VpnSpi vpn() {
         return broker.get().vpn(name);
     }
 

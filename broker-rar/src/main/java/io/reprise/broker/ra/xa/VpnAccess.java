@@ -1,7 +1,7 @@
 package io.reprise.broker.ra.xa;
 
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
 import java.util.List;
 
 /** The way to a VPN whose engine may not be there yet, or no more. Thread-safe. */
@@ -14,7 +14,7 @@ public interface VpnAccess {
      *
      * @throws io.reprise.broker.model.error.BrokerException if the engine or the VPN is not there; then nothing was done
      */
-    MessageVpn vpn();
+    VpnSpi vpn();
 
     /** The branches of this broker's adapters that are not done; errors as for the VPN. */
     BranchRegistry branches();

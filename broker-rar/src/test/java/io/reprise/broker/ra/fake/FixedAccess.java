@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.fake;
 
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.ra.xa.BranchRegistry;
 import io.reprise.broker.ra.xa.VpnAccess;
 import java.util.List;
@@ -11,9 +11,8 @@ import java.util.stream.Stream;
  *
  * @param others those that its broker has too
  */
-public record FixedAccess(MessageVpn vpn, BranchRegistry branches, List<? extends MessageVpn> others)
-        implements VpnAccess {
-    public FixedAccess(MessageVpn vpn, BranchRegistry branches) {
+public record FixedAccess(VpnSpi vpn, BranchRegistry branches, List<? extends VpnSpi> others) implements VpnAccess {
+    public FixedAccess(VpnSpi vpn, BranchRegistry branches) {
         this(vpn, branches, List.of());
     }
 
@@ -24,9 +23,7 @@ public record FixedAccess(MessageVpn vpn, BranchRegistry branches, List<? extend
 
     @Override
     public List<String> vpnNames() {
-        return Stream.concat(Stream.of(vpn), others.stream())
-                .map(MessageVpn::name)
-                .toList();
+        return Stream.concat(Stream.of(vpn), others.stream()).map(VpnSpi::name).toList();
     }
 
     @Override

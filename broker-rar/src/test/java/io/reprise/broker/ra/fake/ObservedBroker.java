@@ -7,12 +7,12 @@ import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.RedeliverySpi;
+import io.reprise.broker.model.spi.RoutingSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.HealthCheck;
-import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.model.vpn.Redelivery;
-import io.reprise.broker.model.vpn.Routing;
 import io.reprise.broker.model.vpn.VpnName;
 import java.time.Duration;
 import java.util.List;
@@ -26,12 +26,12 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /** The real engine for one test, with a record of the adapter's calls. Declare it as a {@code @RegisterExtension} field. */
 public final class ObservedBroker implements AfterEachCallback {
     private final InMemoryBroker engine = InMemoryBroker.start();
-    private final Broker spi = new RecordingBroker().proxy();
+    private final BrokerSpi spi = new RecordingBroker().proxy();
     private final Map<String, ObservedVpn> vpns = new ConcurrentHashMap<>();
     private final List<Duration> closings = new CopyOnWriteArrayList<>();
 
     /** Returns the broker to give to the code under test. */
-    public Broker spi() {
+    public BrokerSpi spi() {
         return spi;
     }
 
@@ -45,7 +45,7 @@ public final class ObservedBroker implements AfterEachCallback {
     }
 
     public VpnAdministration administration(String vpn) {
-        return spi.administration(vpn);
+        return engine.api().administration(vpn);
     }
 
     public <T> T shared(Class<T> type, Supplier<T> maker) {
@@ -63,7 +63,7 @@ public final class ObservedBroker implements AfterEachCallback {
                 .orElseThrow();
     }
 
-    /** Returns the drain time of each call to {@link Broker#close}. */
+    /** Returns the drain time of each call to {@link BrokerSpi#close}. */
     public List<Duration> closings() {
         return List.copyOf(closings);
     }
@@ -78,24 +78,24 @@ public final class ObservedBroker implements AfterEachCallback {
         engine.close();
     }
 
-    final class RecordingBroker extends Decorator<Broker> {
+    final class RecordingBroker extends Decorator<BrokerSpi> {
         RecordingBroker() {
-            super(Broker.class, engine.broker());
+            super(BrokerSpi.class, engine.broker());
         }
 
-        public MessageVpn vpn(String name) {
+        public VpnSpi vpn(String name) {
             return ObservedBroker.this.vpn(name).spi();
         }
 
-        public MessageVpn vpn(String name, ClientIdentity client) {
+        public VpnSpi vpn(String name, ClientIdentity client) {
             return ObservedBroker.this.vpn(name).observe(target.vpn(name, client));
         }
 
-        public Routing routing() {
+        public RoutingSpi routing() {
             return new RecordingRouting().proxy();
         }
 
-        public Redelivery redelivery() {
+        public RedeliverySpi redelivery() {
             return new RecordingRedelivery().proxy();
         }
 
@@ -105,23 +105,23 @@ public final class ObservedBroker implements AfterEachCallback {
         }
     }
 
-    final class RecordingRouting extends Decorator<Routing> {
+    final class RecordingRouting extends Decorator<RoutingSpi> {
         RecordingRouting() {
-            super(Routing.class, engine.broker().routing());
+            super(RoutingSpi.class, engine.broker().routing());
         }
 
-        public MessageVpn connect(Caller caller) {
-            return vpn(caller.vpnName()).observe(target.connect(caller));
+        public VpnSpi open(Caller caller) {
+            return vpn(caller.vpnName()).observe(target.open(caller));
         }
     }
 
-    final class RecordingRedelivery extends Decorator<Redelivery> {
+    final class RecordingRedelivery extends Decorator<RedeliverySpi> {
         RecordingRedelivery() {
-            super(Redelivery.class, engine.broker().redelivery());
+            super(RedeliverySpi.class, engine.broker().redelivery());
         }
 
-        public Flow bind(Caller caller, BindRequest request) {
-            return vpn(caller.vpnName()).observe(request, target.bind(caller, request));
+        public Flow bindFlow(Caller caller, BindRequest request) {
+            return vpn(caller.vpnName()).observe(request, target.bindFlow(caller, request));
         }
     }
 }

@@ -45,7 +45,7 @@ public final class ObservedEndpoint {
 
     ObservedEndpoint(InMemoryBroker engine, String vpn, EndpointKind kind, String name) {
         this.engine = engine;
-        this.administration = engine.broker().administration(vpn);
+        this.administration = engine.api().administration(vpn);
         this.vpn = vpn;
         this.kind = kind;
         this.name = name;
@@ -65,7 +65,7 @@ public final class ObservedEndpoint {
     public List<String> waiting() {
         List<MessageView> waiting = messages(MessageState.FREE, MessageState.BUFFERED);
         Map<Long, String> texts = new HashMap<>();
-        Browse browse = engine.broker().vpn(vpn).browse(kind, name, "");
+        Browse browse = engine.api().vpn(vpn).browse(kind, name, "");
         for (StoredMessage stored = browse.next(); stored != null; stored = browse.next()) {
             texts.put(stored.msgId(), new String(stored.message().body(), StandardCharsets.UTF_8));
         }

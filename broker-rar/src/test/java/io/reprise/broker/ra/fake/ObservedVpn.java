@@ -17,8 +17,8 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,15 +53,15 @@ public final class ObservedVpn {
     ObservedVpn(InMemoryBroker engine, String name) {
         this.engine = engine;
         this.name = name;
-        this.administration = engine.broker().administration(name);
+        this.administration = engine.api().administration(name);
     }
 
     /** Returns the VPN to give to the code under test. */
-    public MessageVpn spi() {
+    public VpnSpi spi() {
         return observe(engine.broker().vpn(name));
     }
 
-    MessageVpn observe(MessageVpn vpn) {
+    VpnSpi observe(VpnSpi vpn) {
         return new RecordingVpn(vpn).proxy();
     }
 
@@ -204,12 +204,12 @@ public final class ObservedVpn {
                 + Arrays.toString(xid.getBranchQualifier());
     }
 
-    final class RecordingVpn extends Decorator<MessageVpn> {
-        RecordingVpn(MessageVpn target) {
-            super(MessageVpn.class, target);
+    final class RecordingVpn extends Decorator<VpnSpi> {
+        RecordingVpn(VpnSpi target) {
+            super(VpnSpi.class, target);
         }
 
-        public MessageVpn named(String clientName) {
+        public VpnSpi named(String clientName) {
             return observe(target.named(clientName));
         }
 
@@ -264,10 +264,6 @@ public final class ObservedVpn {
                 throw failure;
             }
             return target.preparedBranches();
-        }
-
-        public Flow bind(BindRequest request) {
-            return observe(request, target.bind(request));
         }
 
         public LiveSubjects live() {

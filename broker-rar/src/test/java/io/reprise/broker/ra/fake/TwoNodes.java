@@ -7,8 +7,8 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.wire.Protocol;
 import io.reprise.broker.ra.adapter.WireProtocols;
 import io.reprise.broker.ra.wire.WireHost;
@@ -56,11 +56,11 @@ public final class TwoNodes implements AfterEachCallback {
     }
 
     /** Starts the node's listeners on a broker that decorates the node's own. */
-    public void listenThrough(int node, Broker decorated) {
+    public void listenThrough(int node, BrokerSpi decorated) {
         servers.put(node, listen(decorated));
     }
 
-    private WireServer listen(Broker broker) {
+    private WireServer listen(BrokerSpi broker) {
         broker.shared(Credentials.class, Credentials::new)
                 .checkedBy((user, password) -> Optional.of(ClientIdentity.inServer(user)));
         WireSettings settings = WireSettings.read(Map.of(

@@ -8,6 +8,7 @@ import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.fake.FixedAccess;
 import io.reprise.broker.ra.fake.ForeignResource;
 import io.reprise.broker.ra.fake.ManualWorks;
@@ -443,7 +444,9 @@ class SessionDeliveryTest {
     }
 
     private SessionDelivery start(Function<Receiver, Settlement> settlement) {
-        flow = vpn.spi().bind(new BindRequest(EndpointKind.QUEUE, "q", "test"));
+        flow = broker.spi()
+                .redelivery()
+                .bindFlow(Caller.management("default"), new BindRequest(EndpointKind.QUEUE, "q", "test"));
         Function<Receiver, Presenter> presenting = receiver -> {
             Settlement settling = settlement.apply(receiver);
             BeanEndpoint endpoint =

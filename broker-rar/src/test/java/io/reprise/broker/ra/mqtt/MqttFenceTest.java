@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.management.Cluster;
 import io.reprise.broker.model.mqtt.MqttSessions;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ClusterSpi;
 import io.reprise.broker.model.testing.MqttPeer;
-import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.wire.Protocol;
 import io.reprise.broker.ra.fake.TwoNodes;
 import java.io.IOException;
@@ -33,7 +33,7 @@ class MqttFenceTest {
     @ParameterizedTest
     @CsvSource({"0, t", "1, t", "1, $share/g/t"})
     void aNodeThatLostTheLockCannotDeleteTheQueue(int node, String filter) throws IOException {
-        Broker broker = stallingBroker(node);
+        BrokerSpi broker = stallingBroker(node);
         connect(node).subscribe(filter, 1);
         stalls = () -> true;
         CompletableFuture<Boolean> deleted = CompletableFuture.supplyAsync(
@@ -75,7 +75,7 @@ class MqttFenceTest {
     private void loseLock(int node) {
         stalled.join();
         if (node == 0) {
-            Cluster.Handovers handovers =
+            ClusterSpi.Handovers handovers =
                     nodes.node(0).broker().cluster().handovers().orElseThrow();
             handovers.handOver("default", "node1");
             handovers.handOver("default", "node0");
@@ -85,10 +85,10 @@ class MqttFenceTest {
         nodes.heal(node);
     }
 
-    /** Every change of a queue is preceded by a look-up through {@link Broker#routing}. */
-    private Broker stallingBroker(int node) {
-        Broker broker = (Broker) Proxy.newProxyInstance(
-                Broker.class.getClassLoader(), new Class<?>[] {Broker.class}, (proxy, method, arguments) -> {
+    /** Every change of a queue is preceded by a look-up through {@link BrokerSpi#routing}. */
+    private BrokerSpi stallingBroker(int node) {
+        BrokerSpi broker = (BrokerSpi) Proxy.newProxyInstance(
+                BrokerSpi.class.getClassLoader(), new Class<?>[] {BrokerSpi.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("routing") && stalls.getAsBoolean() && stalled.complete(true)) {
                         resumed.join();
                     }

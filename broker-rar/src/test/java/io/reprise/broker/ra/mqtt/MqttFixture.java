@@ -17,6 +17,7 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.mqtt.MqttSessions;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.testing.MqttPeer;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.wire.Protocol;
@@ -41,7 +42,7 @@ abstract class MqttFixture {
     InMemoryBroker engine = InMemoryBroker.start();
     private WireServer server = listen(engine.broker());
 
-    private static WireServer listen(Broker broker) {
+    private static WireServer listen(BrokerSpi broker) {
         broker.shared(Credentials.class, Credentials::new)
                 .checkedBy((user, password) ->
                         Optional.of(ClientIdentity.inServer(user)).filter(known -> password.equals("secret")));

@@ -310,8 +310,9 @@ class MqttSessionTest extends MqttFixture {
                 .hasToString("CONNACK 0005");
         BindRequest byName =
                 new BindRequest(EndpointKind.QUEUE, SessionQueues.nameOf(MqttFilter.parse("$share/g/secret")), "jms");
-        assertThatThrownBy(() ->
-                        engine.broker().redelivery().bind(Caller.client(VPN, ClientIdentity.inServer("ann")), byName))
+        assertThatThrownBy(() -> engine.broker()
+                        .redelivery()
+                        .bindFlow(Caller.client(VPN, ClientIdentity.inServer("ann")), byName))
                 .hasMessageContaining("subscribing");
     }
 }

@@ -3,7 +3,7 @@ package io.reprise.broker.ra.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.model.vpn.ThreadFailures;
+import io.reprise.broker.model.spi.ThreadFailures;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.InMemoryBroker;
 import io.reprise.broker.engine.vpn.InMemoryCluster;
+import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.fake.FixedAccess;
@@ -84,7 +86,7 @@ class OnePhaseOutcomeTest implements TransactionHost {
     @Test
     void commitsWhenTheOwnerDiedBeforeItsAnswerArrived() {
         try (InMemoryCluster cluster = InMemoryCluster.start(2)) {
-            Broker caller = createQueue(cluster.node(1).broker());
+            BrokerSpi caller = createQueue(cluster.node(1).broker());
             VpnAccess access = access(caller);
             cluster.node(1).port().hold();
             CompletableFuture<String> commit = commit(access, 0, "x");
@@ -100,7 +102,7 @@ class OnePhaseOutcomeTest implements TransactionHost {
     @Test
     void rollsBackWhenALinkEndedWithTheRequestInTransit() {
         try (InMemoryCluster cluster = InMemoryCluster.start(2)) {
-            Broker caller = createQueue(cluster.node(1).broker());
+            BrokerSpi caller = createQueue(cluster.node(1).broker());
             VpnAccess access = access(caller);
             cluster.node(0).port().hold();
             CompletableFuture<String> commit = commit(access, 0, "x".repeat(20_000));
@@ -123,8 +125,9 @@ class OnePhaseOutcomeTest implements TransactionHost {
         return broker;
     }
 
-    private static Broker createQueue(Broker broker) {
-        broker.administration(Broker.DEFAULT_VPN)
+    private static BrokerSpi createQueue(BrokerSpi broker) {
+        new BrokerAdapter(broker)
+                .administration(Broker.DEFAULT_VPN)
                 .createEndpoint(
                         EndpointKind.QUEUE,
                         "q",
@@ -133,8 +136,8 @@ class OnePhaseOutcomeTest implements TransactionHost {
         return broker;
     }
 
-    private static int depth(Broker broker) {
-        var browse = broker.vpn(Broker.DEFAULT_VPN).browse(EndpointKind.QUEUE, "q", "");
+    private static int depth(BrokerSpi broker) {
+        var browse = new BrokerAdapter(broker).vpn(Broker.DEFAULT_VPN).browse(EndpointKind.QUEUE, "q", "");
         int depth = 0;
         while (browse.next() != null) {
             depth++;
@@ -151,7 +154,7 @@ class OnePhaseOutcomeTest implements TransactionHost {
         return commit;
     }
 
-    private VpnAccess access(Broker broker) {
+    private VpnAccess access(BrokerSpi broker) {
         var commits = new OnePhaseCommits(() -> false, new OnePhaseCommits.Limits(Duration.ZERO, Duration.ZERO));
         commits.runIn(this);
         return new FixedAccess(broker.vpn(Broker.DEFAULT_VPN), new BranchRegistry(commits));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.ra.fake.FixedAccess;
 import io.reprise.broker.ra.fake.ForeignResource;
 import io.reprise.broker.ra.fake.ObservedBroker;
@@ -335,7 +336,7 @@ class VpnXaResourceTest {
             }
 
             @Override
-            public io.reprise.broker.model.vpn.MessageVpn vpn() {
+            public VpnSpi vpn() {
                 throw new BrokerException(ErrorCode.VPN_STARTING, "not there yet");
             }
 

@@ -1,6 +1,6 @@
 package io.reprise.broker.web.broker;
 
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 
 /** Where the resources get the broker from, anew for each request. Thread-safe. */
 @FunctionalInterface
@@ -10,5 +10,5 @@ public interface BrokerSource {
      *
      * @throws io.reprise.broker.model.error.BrokerException VPN_DOWN while there is none
      */
-    Broker broker();
+    BrokerSpi broker();
 }

@@ -1,10 +1,10 @@
 package io.reprise.broker.web.broker;
 
-import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.BrokerLocator;
-import io.reprise.broker.model.vpn.Redelivery;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.EngineLocator;
+import io.reprise.broker.model.spi.RedeliverySpi;
+import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.vpn.Replay;
-import io.reprise.broker.model.vpn.Routing;
 import jakarta.ejb.EJB;
 import jakarta.ejb.EJBException;
 import jakarta.ejb.NoSuchEJBException;
@@ -16,21 +16,21 @@ import java.util.Collection;
 /** The base of the JAX-RS resources that call the engine's singletons. */
 @SuppressWarnings("NullAway.Init") // injected by the container
 public class EngineResource {
-    @EJB(lookup = Routing.JNDI_NAME)
-    protected Routing routing;
+    @EJB(lookup = RoutingSpi.JNDI_NAME)
+    protected RoutingSpi routing;
 
     @EJB(lookup = Replay.JNDI_NAME)
     protected Replay replay;
 
-    @EJB(lookup = Redelivery.JNDI_NAME)
-    protected Redelivery redelivery;
+    @EJB(lookup = RedeliverySpi.JNDI_NAME)
+    protected RedeliverySpi redelivery;
 
-    @EJB(lookup = BrokerLocator.JNDI_NAME)
-    private BrokerLocator lifecycle;
+    @EJB(lookup = EngineLocator.JNDI_NAME)
+    private EngineLocator lifecycle;
 
     /** Returns the broker, for operations that belong to none of the three features. */
-    protected final Broker broker() {
-        return lifecycle.broker();
+    protected final BrokerSpi broker() {
+        return lifecycle.engine();
     }
 
     /** Has the container inject resources that the application constructed itself. */

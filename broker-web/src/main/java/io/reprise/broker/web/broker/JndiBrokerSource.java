@@ -2,8 +2,8 @@ package io.reprise.broker.web.broker;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.BrokerLocator;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.EngineLocator;
 import jakarta.ejb.EJBException;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
@@ -15,10 +15,10 @@ import javax.naming.NamingException;
 public final class JndiBrokerSource implements BrokerSource {
     @Override
     @SuppressWarnings("BanJNDI") // a constant name in the server's own naming
-    public Broker broker() {
+    public BrokerSpi broker() {
         try {
-            BrokerLocator locator = InitialContext.doLookup(BrokerLocator.JNDI_NAME);
-            return locator.broker();
+            EngineLocator locator = InitialContext.doLookup(EngineLocator.JNDI_NAME);
+            return locator.engine();
         } catch (NamingException | EJBException absent) {
             throw new BrokerException(
                     ErrorCode.VPN_DOWN, "the broker is not running in this server; see the server log", absent);

@@ -1,6 +1,6 @@
 package io.reprise.broker.web.broker;
 
-import io.reprise.broker.model.vpn.ThreadPools;
+import io.reprise.broker.model.spi.ThreadPools;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.servlet.ServletContext;

@@ -6,7 +6,7 @@ import io.reprise.broker.model.definition.DefinitionsReader;
 import io.reprise.broker.model.definition.ImportPlan;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
 import io.reprise.broker.web.condition.Preconditions;
@@ -51,7 +51,7 @@ public final class DefinitionsResource extends EngineResource {
     @Conditional
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@Context UriInfo uri, @Context Request request, @Context HttpHeaders headers) {
-        Broker broker = broker();
+        BrokerSpi broker = broker();
         return answer(
                 new SempCall(request.getMethod(), uri),
                 conditions(headers),
@@ -95,7 +95,7 @@ public final class DefinitionsResource extends EngineResource {
     public Response replace(
             @Context UriInfo uri, @Context Request request, @Context HttpHeaders headers, InputStream json) {
         return imported(
-                new SempCall(request.getMethod(), uri), conditions(headers), json, document -> {}, Broker::vpnNames);
+                new SempCall(request.getMethod(), uri), conditions(headers), json, document -> {}, BrokerSpi::vpnNames);
     }
 
     /** The document has this VPN and no other; if there is none it is made. */
@@ -129,7 +129,7 @@ public final class DefinitionsResource extends EngineResource {
     }
 
     /** What the document is imported on top of: of these VPNs those that are there; empty if the caller says nothing of it. */
-    private static Optional<Definitions> expected(Preconditions conditions, Broker broker, List<String> vpns) {
+    private static Optional<Definitions> expected(Preconditions conditions, BrokerSpi broker, List<String> vpns) {
         if (!conditions.given()) {
             return Optional.empty();
         }
@@ -150,8 +150,8 @@ public final class DefinitionsResource extends EngineResource {
             Preconditions conditions,
             InputStream json,
             Consumer<DefinitionsDocument> check,
-            Function<Broker, List<String>> vpns) {
-        Broker broker = broker();
+            Function<BrokerSpi, List<String>> vpns) {
+        BrokerSpi broker = broker();
         Problems problems = new Problems();
         ImportQuery query = ImportQuery.read(call.parameters(), problems);
         DefinitionsDocument document =

@@ -2,9 +2,9 @@ package io.reprise.broker.web.health;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.model.vpn.HealthCheck;
-import io.reprise.broker.model.vpn.ThreadFailures;
 import io.reprise.broker.web.broker.BrokerSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ final class BrokerHealth {
     /** Every part, those too that are missing; one check that is down while there is no broker. */
     List<HealthCheck> checks() {
         try {
-            Broker broker = source.broker();
+            BrokerSpi broker = source.broker();
             List<HealthCheck> checks = new ArrayList<>(broker.health());
             REQUIRED.forEach(name -> requireReport(checks, name));
             broker.vpnNames().forEach(vpn -> requireReport(checks, COMMITTER + vpn));

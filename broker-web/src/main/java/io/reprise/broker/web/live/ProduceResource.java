@@ -7,8 +7,8 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.request.PayloadType;
@@ -88,7 +88,7 @@ public final class ProduceResource extends EngineResource {
         return message;
     }
 
-    private static void publish(MessageVpn vpn, Message message) {
+    private static void publish(VpnSpi vpn, Message message) {
         if (message.deliveryMode().isGuaranteed()) {
             vpn.commit(WorkUnit.publishing(message)).orThrow();
         } else {

@@ -7,7 +7,7 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.web.broker.BrokerSource;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -45,7 +45,7 @@ record SocketVpn(BrokerSource source, String name, ClientIdentity client, String
      * @throws io.reprise.broker.model.error.BrokerException if it is not published
      */
     void publish(Message message, Executor executor, Consumer<CommitOutcome> settled) {
-        MessageVpn vpn = vpn();
+        VpnSpi vpn = vpn();
         if (message.deliveryMode() == DeliveryMode.DIRECT) {
             vpn.live().publish(message);
             settled.accept(new CommitOutcome.Admitted(1));
@@ -54,7 +54,7 @@ record SocketVpn(BrokerSource source, String name, ClientIdentity client, String
         }
     }
 
-    private MessageVpn vpn() {
+    private VpnSpi vpn() {
         return source.broker().vpn(name, client);
     }
 }

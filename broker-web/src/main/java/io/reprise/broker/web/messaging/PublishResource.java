@@ -5,8 +5,8 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.request.Problems;
@@ -68,26 +68,25 @@ public final class PublishResource extends EngineResource {
         return publish(Callers.vpn(routing, vpn, request), () -> TopicName.queueTopic(queue), uri, headers, body);
     }
 
-    private Response publish(
-            MessageVpn vpn, Destination destination, UriInfo uri, HttpHeaders headers, InputStream body) {
+    private Response publish(VpnSpi vpn, Destination destination, UriInfo uri, HttpHeaders headers, InputStream body) {
         try (ChargedBody charged = new ChargedBody(body, MemoryBudget.of(broker()))) {
             return publish(vpn, message(destination, uri, headers, charged));
         }
     }
 
-    private static Response publish(MessageVpn vpn, Message message) {
+    private static Response publish(VpnSpi vpn, Message message) {
         Map<String, Object> answer =
                 message.deliveryMode().isGuaranteed() ? stored(vpn, message) : handedOver(vpn, message);
         return Response.ok(JsonText.writeObject(answer), MediaType.APPLICATION_JSON_TYPE)
                 .build();
     }
 
-    private static Map<String, Object> stored(MessageVpn vpn, Message message) {
+    private static Map<String, Object> stored(VpnSpi vpn, Message message) {
         CommitOutcome.Stored stored = vpn.commit(WorkUnit.publishing(message)).orThrow();
         return stored.messages() == 0 ? Map.of("duplicate", true) : Map.of("msgId", stored.firstMsgId());
     }
 
-    private static Map<String, Object> handedOver(MessageVpn vpn, Message direct) {
+    private static Map<String, Object> handedOver(VpnSpi vpn, Message direct) {
         vpn.live().publish(direct);
         return Map.of("direct", true);
     }

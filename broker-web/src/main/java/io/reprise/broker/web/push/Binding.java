@@ -12,9 +12,9 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.PushFigures;
 import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.push.QueueBindingAttributes;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -69,15 +69,15 @@ final class Binding implements DeliveryHandler {
     }
 
     /** Binds it if it is not bound, and can be. */
-    void bind(Broker broker, Caller caller, Executor executor) {
+    void bind(BrokerSpi broker, Caller caller, Executor executor) {
         if (bound || inFlight > 0) {
             return;
         }
         end();
         try {
-            MessageVpn vpn = broker.routing().connect(caller);
+            VpnSpi vpn = broker.routing().open(caller);
             Flow made = broker.redelivery()
-                    .bind(
+                    .bindFlow(
                             caller,
                             new BindRequest(EndpointKind.QUEUE, view.name().name(), clientName));
             flow = made;

@@ -10,7 +10,7 @@ import io.reprise.broker.model.memory.MemoryAccount;
 import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.model.publish.CommitOutcome;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.work.SerialWork;
 import java.net.InetAddress;
@@ -30,7 +30,7 @@ final class DeliveryPoint {
 
     private final PointPlan plan;
     private final PushServices services;
-    private final Broker broker;
+    private final BrokerSpi broker;
     private final PushFigures figures;
     private final List<Target> targets;
     private final List<Binding> bindings;
@@ -45,7 +45,7 @@ final class DeliveryPoint {
     private String lastWhy = "";
     private volatile boolean ended;
 
-    DeliveryPoint(PointPlan plan, Broker broker, PushServices services) {
+    DeliveryPoint(PointPlan plan, BrokerSpi broker, PushServices services) {
         this.plan = plan;
         this.broker = broker;
         this.services = services;
@@ -61,7 +61,7 @@ final class DeliveryPoint {
         this.memory = openAccount(broker);
     }
 
-    private MemoryAccount openAccount(Broker of) {
+    private MemoryAccount openAccount(BrokerSpi of) {
         return MemoryBudget.of(of).open(MemoryUse.UNSETTLED, reason -> tell(this::shed));
     }
 

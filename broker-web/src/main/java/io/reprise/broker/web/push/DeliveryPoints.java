@@ -3,7 +3,7 @@ package io.reprise.broker.web.push;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.object.ObjectName;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.work.SerialWork;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,20 +19,20 @@ import java.util.stream.Collectors;
 final class DeliveryPoints {
     private static final System.Logger LOG = SafeLogger.of(DeliveryPoints.class);
 
-    private final Broker broker;
+    private final BrokerSpi broker;
     private final PushServices services;
     private final SerialWork work;
     private final List<DeliveryPoint> running = new ArrayList<>();
     private boolean stopped;
 
-    DeliveryPoints(Broker broker, PushServices services) {
+    DeliveryPoints(BrokerSpi broker, PushServices services) {
         this.broker = broker;
         this.services = services;
         this.work = new SerialWork(services.executor(), this::step);
     }
 
     /** Whose delivery points they are. */
-    Broker broker() {
+    BrokerSpi broker() {
         return broker;
     }
 

@@ -4,8 +4,8 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.management.PushBoard;
-import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.ThreadFailures;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.broker.JndiBrokerSource;
 import io.reprise.broker.web.broker.WebThreads;
@@ -89,7 +89,7 @@ public final class Pushing implements ServletContextListener {
 
     /** Those of the broker that there is now. */
     private synchronized @Nullable DeliveryPoints current(BrokerSource source, Parts parts, HttpPoster made) {
-        Broker broker = brokerOrNull(source);
+        BrokerSpi broker = brokerOrNull(source);
         DeliveryPoints before = points;
         if (stopped || (before != null && before.broker() == broker)) {
             return stopped ? null : before;
@@ -101,7 +101,7 @@ public final class Pushing implements ServletContextListener {
         return points;
     }
 
-    private static @Nullable Broker brokerOrNull(BrokerSource source) {
+    private static @Nullable BrokerSpi brokerOrNull(BrokerSource source) {
         try {
             return source.broker();
         } catch (BrokerException absent) {
@@ -110,7 +110,7 @@ public final class Pushing implements ServletContextListener {
         }
     }
 
-    private static PushServices services(Broker broker, Parts parts, HttpPoster made) {
+    private static PushServices services(BrokerSpi broker, Parts parts, HttpPoster made) {
         return new PushServices(
                 made,
                 parts.resolver(),

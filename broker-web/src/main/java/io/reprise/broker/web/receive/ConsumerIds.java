@@ -1,6 +1,6 @@
 package io.reprise.broker.web.receive;
 
-import io.reprise.broker.model.management.Cluster;
+import io.reprise.broker.model.spi.ClusterSpi;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
@@ -9,7 +9,7 @@ import java.util.Optional;
 final class ConsumerIds {
     private ConsumerIds() {}
 
-    static ConsumerKey onLocalNode(ConsumerKey key, Cluster cluster) {
+    static ConsumerKey onLocalNode(ConsumerKey key, ClusterSpi cluster) {
         if (cluster.calls().isEmpty()) {
             return key;
         }

@@ -5,7 +5,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
-import io.reprise.broker.model.vpn.Routing;
+import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.web.json.JsonText;
 import jakarta.ws.rs.DELETE;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 
 /** Answers the calls that other nodes relay to this node's consumers; see {@link RelayedConsumer}. */
-record ConsumerRelay(HttpConsumers consumers, Routing routing) {
+record ConsumerRelay(HttpConsumers consumers, RoutingSpi routing) {
     static final String TOPIC = "http-consumers";
 
     enum Action {

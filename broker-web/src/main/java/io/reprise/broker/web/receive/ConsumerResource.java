@@ -1,7 +1,7 @@
 package io.reprise.broker.web.receive;
 
-import io.reprise.broker.model.management.Cluster;
 import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.spi.ClusterSpi;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;
@@ -42,7 +42,7 @@ public final class ConsumerResource extends EngineResource {
     public Response create(@BeanParam ConsumerCall call, InputStream body) {
         ConsumerOptions options = ConsumerOptions.read(call.uri(), body, call.kind());
         HttpConsumers consumers = call.consumers();
-        Cluster cluster = broker().cluster();
+        ClusterSpi cluster = broker().cluster();
         cluster.calls()
                 .ifPresent(calls -> calls.serve(ConsumerRelay.TOPIC, new ConsumerRelay(consumers, routing)::handle));
         ConsumerKey key = ConsumerIds.onLocalNode(
@@ -52,9 +52,9 @@ public final class ConsumerResource extends EngineResource {
         HttpConsumer made = consumers.open(
                 key,
                 options,
-                routing.connect(caller),
+                routing.open(caller),
                 MemoryBudget.of(broker()),
-                () -> redelivery.bind(caller, options.bindRequest(key.kind(), call.endpoint(), client)));
+                () -> redelivery.bindFlow(caller, options.bindRequest(key.kind(), call.endpoint(), client)));
         Map<String, Object> answer = new LinkedHashMap<>();
         answer.put("consumerId", key.id());
         answer.put("active", made.isActive());
@@ -108,7 +108,7 @@ public final class ConsumerResource extends EngineResource {
         ConsumerKey key = call.key();
         Optional<String> node = ConsumerIds.node(key.id());
         if (node.isPresent()) {
-            Cluster cluster = broker().cluster();
+            ClusterSpi cluster = broker().cluster();
             if (cluster.calls().isPresent() && !node.get().equals(cluster.localNode())) {
                 return new RelayedConsumer(
                         cluster.calls().get(), node.get(), key, call.consumers().executor());

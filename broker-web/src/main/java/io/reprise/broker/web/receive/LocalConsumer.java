@@ -1,14 +1,14 @@
 package io.reprise.broker.web.receive;
 
+import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.Routing;
 import io.reprise.broker.web.json.JsonText;
 import jakarta.ws.rs.container.AsyncResponse;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** A consumer on this node. */
-record LocalConsumer(HttpConsumers consumers, Routing routing, ConsumerKey key) implements ConsumerHandle {
+record LocalConsumer(HttpConsumers consumers, RoutingSpi routing, ConsumerKey key) implements ConsumerHandle {
     @Override
     public void delete() {
         consumers.delete(key);
@@ -35,7 +35,7 @@ record LocalConsumer(HttpConsumers consumers, Routing routing, ConsumerKey key) 
         consumer.beginCall();
         try {
             Map<String, Object> outcomes = new LinkedHashMap<>();
-            new SettleWork(routing.connect(Caller.management(key.vpn())), consumer)
+            new SettleWork(routing.open(Caller.management(key.vpn())), consumer)
                     .run(order)
                     .forEach((token, outcome) -> outcomes.put(token, outcome.text()));
             return JsonText.writeObject(Map.of("settlements", outcomes));

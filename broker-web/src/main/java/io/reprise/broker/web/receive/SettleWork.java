@@ -6,7 +6,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -18,12 +18,12 @@ import java.util.Map;
  * is refused nothing is. What failed or is rejected is on disk before the answer, too. One thread.
  */
 final class SettleWork {
-    private final MessageVpn vpn;
+    private final VpnSpi vpn;
     private final HttpConsumer consumer;
     private final HeldMessages held;
     private final Map<Settlement, List<Held>> wanted = new EnumMap<>(Settlement.class);
 
-    SettleWork(MessageVpn vpn, HttpConsumer consumer) {
+    SettleWork(VpnSpi vpn, HttpConsumer consumer) {
         this.vpn = vpn;
         this.consumer = consumer;
         this.held = consumer.held();

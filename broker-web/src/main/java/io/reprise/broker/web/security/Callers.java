@@ -1,9 +1,9 @@
 package io.reprise.broker.web.security;
 
 import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.spi.RoutingSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.model.vpn.Routing;
 import io.reprise.broker.web.broker.BrokerSource;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
@@ -29,12 +29,12 @@ public final class Callers {
      *
      * @throws io.reprise.broker.model.error.BrokerException as {@link io.reprise.broker.model.vpn.Broker#vpn(String, ClientIdentity)}
      */
-    public static MessageVpn vpn(BrokerSource source, String vpnName, HttpServletRequest request) {
+    public static VpnSpi vpn(BrokerSource source, String vpnName, HttpServletRequest request) {
         return vpn(source.broker().routing(), vpnName, request);
     }
 
-    public static MessageVpn vpn(Routing routing, String vpnName, HttpServletRequest request) {
+    public static VpnSpi vpn(RoutingSpi routing, String vpnName, HttpServletRequest request) {
         ClientIdentity caller = of(request);
-        return routing.connect(Caller.client(vpnName, caller)).named(caller.username() + "@" + caller.address());
+        return routing.open(Caller.client(vpnName, caller)).named(caller.username() + "@" + caller.address());
     }
 }

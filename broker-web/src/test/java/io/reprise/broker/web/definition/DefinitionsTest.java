@@ -2,6 +2,7 @@ package io.reprise.broker.web.definition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
@@ -93,7 +94,7 @@ class DefinitionsTest {
 
         Answer made = server.as("admin").json("PUT", path, document, "If-None-Match", "*");
         assertThat(made.status()).as(made.text()).isEqualTo(200);
-        assertThat(server.broker().administration("third").endpoint(EndpointKind.QUEUE, "q"))
+        assertThat(new BrokerAdapter(server.broker()).administration("third").endpoint(EndpointKind.QUEUE, "q"))
                 .isPresent();
         Answer again = server.as("admin").json("PUT", path, document, "If-None-Match", "*");
         assertThat(again.status()).isEqualTo(412);

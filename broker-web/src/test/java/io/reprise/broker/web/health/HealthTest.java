@@ -2,9 +2,9 @@ package io.reprise.broker.web.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.model.vpn.HealthCheck;
-import io.reprise.broker.model.vpn.ThreadFailures;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -71,7 +71,7 @@ class HealthTest {
     void aBeanThatCannotBindConcernsTheServerOnlyIfItsVpnIsServed(boolean vpnDown, int status) {
         server.spy()
                 .intercept(
-                        Broker.class,
+                        BrokerSpi.class,
                         "health",
                         call -> List.of(
                                 new HealthCheck("database", true, ""),
@@ -116,7 +116,7 @@ class HealthTest {
 
     @Test
     void hidesTheCauseOfAFaultBehindANumber() {
-        server.spy().intercept(Broker.class, "writeMetrics", call -> {
+        server.spy().intercept(BrokerSpi.class, "writeMetrics", call -> {
             throw new IllegalStateException("secret of the inside");
         });
 

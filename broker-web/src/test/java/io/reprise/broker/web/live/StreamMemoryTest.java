@@ -8,7 +8,7 @@ import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.web.HttpCalls;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.MemoryShortage;
@@ -89,7 +89,7 @@ class StreamMemoryTest {
     @Test
     void aClientIsNotReadWhileItsPublishWaits() throws InterruptedException {
         CompletableFuture<Boolean> room = new CompletableFuture<>();
-        server.spy().intercept(MessageVpn.class, "submit", call -> {
+        server.spy().intercept(VpnSpi.class, "submit", call -> {
             room.join();
             return PendingOutcome.of(new CommitOutcome.Stored(1, 1));
         });

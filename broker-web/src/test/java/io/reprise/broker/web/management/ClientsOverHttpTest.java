@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ClientView;
 import io.reprise.broker.model.management.FlowView;
-import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.Spy;
@@ -29,20 +29,20 @@ class ClientsOverHttpTest {
         // Every counter gets a different value, so that a swapped field shows.
         List<ClientView> clients = List.of(client("http:alice", 3), client("shop/1", 0));
         Spy spy = server.spy();
-        spy.intercept(VpnAdministration.class, "clients", call -> clients);
+        spy.intercept(AdministrationSpi.class, "clients", call -> clients);
         spy.intercept(
-                VpnAdministration.class,
+                AdministrationSpi.class,
                 "client",
                 call -> clients.stream()
                         .filter(client -> client.name().equals(call.argument(String.class)))
                         .findFirst()
                         .orElseGet(() -> server.vpn().client(call.argument(String.class))));
-        spy.intercept(VpnAdministration.class, "flows", call -> {
+        spy.intercept(AdministrationSpi.class, "flows", call -> {
             call.proceed();
             return List.of(flow(9), flow(10), flow(11));
         });
         spy.intercept(
-                VpnAdministration.class,
+                AdministrationSpi.class,
                 "rejections",
                 call -> Map.of(ErrorCode.QUEUE_QUOTA_EXCEEDED, 4L, ErrorCode.BACK_PRESSURE, 2L));
     }

@@ -3,6 +3,7 @@ package io.reprise.broker.web.management;
 import static io.reprise.broker.web.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.live.LiveRequest;
@@ -20,10 +21,10 @@ import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
 import io.reprise.broker.model.replay.Replays;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.vpn.Replay;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
@@ -48,7 +49,7 @@ class MonitorAndActionTest {
 
     @Test
     void showsEveryFigureOfAVpnUnderItsOwnName() {
-        MessageVpn vpn = server.broker().vpn("default");
+        VpnSpi vpn = server.broker().vpn("default");
         List<TopicFilter> filters = List.of(TopicFilter.ofDirectSubscriber("t"));
         for (int buffer : new int[] {1, 10, 10}) {
             vpn.live()
@@ -154,7 +155,7 @@ class MonitorAndActionTest {
     void listsQueuesByTheirFigures() {
         createQueue("q");
         for (int i = 0; i < 6; i++) {
-            server.broker().vpn("default").bind(new BindRequest(EndpointKind.QUEUE, "q", "c" + i));
+            new BrokerAdapter(server.broker()).vpn("default").bind(new BindRequest(EndpointKind.QUEUE, "q", "c" + i));
         }
 
         Answer some = server.as("operator").get("SEMP/v2/monitor/" + VPN + "/queues?where=bindCount==6");
@@ -258,7 +259,7 @@ class MonitorAndActionTest {
         Alarms alarms = new Alarms(); // the engine would clear its own alarms, whose causes are absent
         server.spy()
                 .intercept(
-                        Broker.class,
+                        BrokerSpi.class,
                         "shared",
                         call -> call.arguments().contains(Alarms.class) ? alarms : call.proceed());
         alarms.raise(AlarmCode.MESSAGES_HELD, "default", "queue 'q'", "3 messages", Instant.ofEpochSecond(5));

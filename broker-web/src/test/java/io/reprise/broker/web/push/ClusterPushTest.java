@@ -3,7 +3,7 @@ package io.reprise.broker.web.push;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.vpn.InMemoryCluster;
-import io.reprise.broker.model.vpn.Redelivery;
+import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.web.TestEngine;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class ClusterPushTest extends PushStage {
         queue.put(text("an order"));
         configure(hook.port(), Map.of());
         start("127.0.0.1");
-        assertThat(engine.spy().calls(Redelivery.class, "bind")).isEmpty();
+        assertThat(engine.spy().calls(RedeliverySpi.class, "bindFlow")).isEmpty();
 
         CLUSTER.node(0).stop();
         CLUSTER.awaitReady();

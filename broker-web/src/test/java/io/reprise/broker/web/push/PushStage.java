@@ -10,8 +10,8 @@ import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.web.TestEngine;
 import io.reprise.broker.web.TestQueue;
 import io.reprise.broker.web.TickedExecutor;
@@ -36,7 +36,7 @@ abstract class PushStage {
     static final ObjectName BINDING = new ObjectName(ObjectKind.QUEUE_BINDING, "shop", "orders");
 
     final TestEngine engine;
-    final Broker broker;
+    final BrokerSpi broker;
     final TestQueue queue;
     final TickedExecutor executor = new TickedExecutor();
     final List<Thread> threads = new CopyOnWriteArrayList<>();

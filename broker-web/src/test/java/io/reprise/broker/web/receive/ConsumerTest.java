@@ -13,7 +13,7 @@ import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.memory.MemoryUse;
-import io.reprise.broker.model.vpn.Redelivery;
+import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.MemoryShortage;
@@ -118,7 +118,7 @@ class ConsumerTest {
                 "INVALID_SELECTOR"
             })
     void passesOnWhyItCanNotBind(ErrorCode code) {
-        server.spy().refuse(Redelivery.class, "bind", code);
+        server.spy().refuse(RedeliverySpi.class, "bindFlow", code);
 
         Answer answer = server.as("client").json("POST", CONSUMERS, "{}");
 

@@ -13,9 +13,9 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.Redelivery;
 import io.reprise.broker.web.TestEngine;
 import io.reprise.broker.web.TestQueue;
 import io.reprise.broker.web.settings.AllowedTargets;
@@ -40,7 +40,7 @@ class HttpConsumersTest {
     private final TestEngine engine = new TestEngine();
 
     private final TestQueue queue = new TestQueue(engine, "q");
-    private final Redelivery redelivery = engine.observed().redelivery();
+    private final RedeliverySpi redelivery = engine.observed().redelivery();
     private final List<BrokerException> refusals = new ArrayList<>();
     private Instant now = Instant.ofEpochMilli(1_000_000);
     private Executor executor = Runnable::run;
@@ -54,7 +54,7 @@ class HttpConsumersTest {
                 OPTIONS,
                 engine.observed().vpn("default"),
                 MemoryBudget.of(engine.broker()),
-                () -> redelivery.bind(
+                () -> redelivery.bindFlow(
                         Caller.management("default"), new BindRequest(EndpointKind.QUEUE, "q", "client")));
     }
 
@@ -179,7 +179,7 @@ class HttpConsumersTest {
         assertThatExceptionOfType(BrokerException.class)
                 .isThrownBy(() -> consumers.open(
                         key, OPTIONS, engine.observed().vpn("default"), MemoryBudget.of(engine.broker()), () -> {
-                            Flow bound = redelivery.bind(
+                            Flow bound = redelivery.bindFlow(
                                     Caller.management("default"), new BindRequest(EndpointKind.QUEUE, "q", "client"));
                             consumers.stop();
                             return bound;

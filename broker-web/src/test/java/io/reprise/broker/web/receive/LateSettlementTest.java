@@ -5,7 +5,7 @@ import static io.reprise.broker.web.receive.ReceivingClient.assertProblem;
 import static io.reprise.broker.web.receive.ReceivingClient.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import jakarta.servlet.ServletException;
@@ -33,12 +33,12 @@ class LateSettlementTest {
         client = ReceivingClient.of(server, "client", "{}");
         put(server, "a", "b");
         client.receive("{'max':2}");
-        server.spy().intercept(MessageVpn.class, "commit", call -> {
+        server.spy().intercept(VpnSpi.class, "commit", call -> {
             commitsGo.await();
             return call.proceed();
         });
         settling = CompletableFuture.supplyAsync(() -> client.settle("{'accept':['1']}"));
-        await().until(() -> server.spy().calls(MessageVpn.class, "commit").count() == 1);
+        await().until(() -> server.spy().calls(VpnSpi.class, "commit").count() == 1);
     }
 
     @Test

@@ -10,7 +10,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import java.util.List;
@@ -72,7 +72,7 @@ class SettleTest {
     void doesNotWaitForEachOfManyThatCanNotBeCounted() {
         refuseSettling(new CommitOutcome.Rejected(ErrorCode.VPN_DOWN, "stopping"));
         Answer answer = client.settle("{'fail':['1','2'],'reject':['3']}");
-        server.spy().restore(MessageVpn.class, "fail", "reject");
+        server.spy().restore(VpnSpi.class, "fail", "reject");
         Answer again = client.settle("{'fail':['1','2','3']}");
 
         assertProblem(answer, 504, "outcome-unknown");
@@ -204,8 +204,8 @@ class SettleTest {
     }
 
     private void refuseSettling(CommitOutcome outcome) {
-        server.spy().intercept(MessageVpn.class, "fail", call -> PendingOutcome.of(outcome));
-        server.spy().intercept(MessageVpn.class, "reject", call -> PendingOutcome.of(outcome));
+        server.spy().intercept(VpnSpi.class, "fail", call -> PendingOutcome.of(outcome));
+        server.spy().intercept(VpnSpi.class, "reject", call -> PendingOutcome.of(outcome));
     }
 
     private static String outcome(Answer answer, String token) {

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineThreads;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -62,7 +63,7 @@ public final class EngineBenchmark {
                     EngineSettings.from(Configuration.read(System.getProperties()), "bench"),
                     InstantSource.system());
             try {
-                new EngineBenchmark(options, broker).run();
+                new EngineBenchmark(options, new BrokerAdapter(broker)).run();
             } finally {
                 broker.close(Duration.ofSeconds(5));
             }

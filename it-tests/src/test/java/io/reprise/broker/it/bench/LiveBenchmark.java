@@ -7,6 +7,7 @@ import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineThreads;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.live.LiveEvent;
@@ -79,19 +80,19 @@ public final class LiveBenchmark {
         }
     }
 
-    private EngineBroker open() {
-        return EngineBroker.open(
+    private Broker open() {
+        return new BrokerAdapter(EngineBroker.open(
                 () -> Database.connect(
                         database.jdbcUrl(), database.user(), database.password(), DatabaseOptions.defaults()),
                 new EngineThreads(Thread::new, threads, threads),
                 EngineSettings.from(Configuration.read(System.getProperties()), "bench"),
-                InstantSource.system());
+                InstantSource.system()));
     }
 
     // ---- a flood of promoted messages ----
 
     private void flood() throws Exception {
-        EngineBroker broker = open();
+        Broker broker = open();
         try {
             MessageVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
             for (String queue : new String[] {"guaranteed", "promoted"}) {
@@ -196,7 +197,7 @@ public final class LiveBenchmark {
     // ---- very many subjects ----
 
     private void subjects(int count) throws Exception {
-        EngineBroker broker = open();
+        Broker broker = open();
         long usedBefore = usedBytes();
         try {
             MessageVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
@@ -213,7 +214,7 @@ public final class LiveBenchmark {
         }
         long usedClosed = usedBytes();
         long began = System.nanoTime();
-        EngineBroker again = open();
+        Broker again = open();
         try {
             MessageVpn vpn = again.vpn(Broker.DEFAULT_VPN);
             boolean isThere = vpn.live().snapshot(subject(count - 1)).isPresent();

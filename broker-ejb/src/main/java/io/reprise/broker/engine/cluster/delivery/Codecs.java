@@ -13,7 +13,7 @@ import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
-import io.reprise.broker.model.vpn.QueueChange;
+import io.reprise.broker.model.spi.QueueChange;
 
 /** The encodings that both ends of a link use. */
 final class Codecs {

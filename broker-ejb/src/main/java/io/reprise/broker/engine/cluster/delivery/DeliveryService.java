@@ -4,7 +4,7 @@ import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.LinkHandler;
 import io.reprise.broker.engine.cluster.LinkService;
 import io.reprise.broker.engine.cluster.ServiceId;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 
 /** Carries flows, browsers and temporary endpoints over links. */
 public final class DeliveryService implements LinkService {
@@ -14,7 +14,7 @@ public final class DeliveryService implements LinkService {
     }
 
     @Override
-    public LinkHandler atOwner(Link link, Broker local) {
+    public LinkHandler atOwner(Link link, BrokerSpi local) {
         return new HostedNode(link, local);
     }
 

@@ -10,15 +10,16 @@ import io.reprise.broker.engine.feature.LocalVpn;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.routing.RoutingService;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.LockSpi;
+import io.reprise.broker.model.spi.QueueChange;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.ClusterLock;
-import io.reprise.broker.model.vpn.QueueChange;
 import java.util.Optional;
 
 /** The locks of one ownership epoch at its owner. As a {@link LocalVpn} it never moves on to a later epoch. Thread-safe. */
 record EpochLocks(LocalVpn vpnOfNode, VpnEpoch tenure) implements LocalVpn {
-    static EpochLocks of(Broker local, String vpnName) {
+    static EpochLocks of(BrokerSpi local, String vpnName) {
         CallScope scope = FeatureHost.of(() -> local).scope(Caller.management(vpnName));
         return new EpochLocks(scope.vpn(), scope.epoch());
     }
@@ -27,11 +28,11 @@ record EpochLocks(LocalVpn vpnOfNode, VpnEpoch tenure) implements LocalVpn {
         return tenure.core().dispatch().locks();
     }
 
-    Optional<ClusterLock> tryLock(String name, String demand, ClusterLock.Holder holder) {
+    Optional<LockSpi> tryLock(String name, String demand, ClusterLock.Holder holder) {
         return table().tryLock(name, demand, holder).map(held -> new Lock(this, held));
     }
 
-    private record Lock(EpochLocks epoch, ClusterLock held) implements ClusterLock {
+    private record Lock(EpochLocks epoch, ClusterLock held) implements LockSpi {
         @Override
         public WorkUnit fence(WorkUnit unit) {
             return held.fence(unit);

@@ -4,7 +4,7 @@ import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
 
 /**
  * A flow that the owner has bound for another node.
@@ -12,7 +12,7 @@ import io.reprise.broker.model.vpn.MessageVpn;
  * @param vpn stores the flow's failed attempts
  * @param reads where its sessions take messages, which may wait for the database
  */
-record HostedFlow(Link link, long id, Flow flow, MessageVpn vpn, TaskQueue reads) {
+record HostedFlow(Link link, long id, Flow flow, VpnSpi vpn, TaskQueue reads) {
     void reportIfEnded() {
         flow.end().ifPresent(this::reportEnd);
     }

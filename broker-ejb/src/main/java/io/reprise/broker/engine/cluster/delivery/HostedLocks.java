@@ -5,20 +5,21 @@ import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.deliver.LockTable;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.ClusterLock;
-import io.reprise.broker.model.vpn.QueueChange;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.LockHolderSpi;
+import io.reprise.broker.model.spi.LockSpi;
+import io.reprise.broker.model.spi.QueueChange;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The locks that the owner holds for one link. Only {@link #close} and {@link #change} may run concurrently with other calls. */
 final class HostedLocks {
     private final Link link;
-    private final Broker broker;
-    private final HostedResources<ClusterLock> held = new HostedResources<>(ClusterLock::close);
+    private final BrokerSpi broker;
+    private final HostedResources<LockSpi> held = new HostedResources<>(LockSpi::close);
     private volatile @Nullable EpochLocks epoch;
 
-    HostedLocks(Link link, Broker broker) {
+    HostedLocks(Link link, BrokerSpi broker) {
         this.link = link;
         this.broker = broker;
     }
@@ -37,7 +38,7 @@ final class HostedLocks {
     }
 
     boolean tryLock(long id, String name, String demand) {
-        Optional<ClusterLock> lock = epoch().tryLock(name, demand, new ClusterLock.Holder() {
+        Optional<LockSpi> lock = epoch().tryLock(name, demand, new LockHolderSpi() {
             @Override
             public void lost() {
                 link.send(ServiceId.DELIVERY, Notice.LOCK_LOST.to(id).toByteArray());

@@ -17,9 +17,9 @@ import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** The delivery service at the owner's end of one link: runs the other node's commands, and releases what it held when the link ends. */
 final class HostedNode implements LinkHandler, LinkedDelivery.Table {
     private final Link link;
-    private final Broker broker;
+    private final BrokerSpi broker;
     private final HostedLocks locks;
     private final HostedResources<HostedFlow> flows =
             new HostedResources<>(hosted -> hosted.flow().close());
@@ -38,7 +38,7 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
     private final Map<Long, HostedConnection> connections = new ConcurrentHashMap<>();
     private final Map<Long, HostedConsumer> byHandle = new ConcurrentHashMap<>();
 
-    HostedNode(Link link, Broker broker) {
+    HostedNode(Link link, BrokerSpi broker) {
         this.link = link;
         this.broker = broker;
         locks = new HostedLocks(link, broker);
@@ -139,8 +139,9 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
     }
 
     private void bind(long id, Caller caller, BindRequest request) {
-        MessageVpn vpn = broker.vpn(link.vpnName());
-        flows.add(id, new HostedFlow(link, id, broker.redelivery().bind(caller, request), vpn, new TaskQueue(link)));
+        VpnSpi vpn = broker.vpn(link.vpnName());
+        flows.add(
+                id, new HostedFlow(link, id, broker.redelivery().bindFlow(caller, request), vpn, new TaskQueue(link)));
     }
 
     private void openSession(HostedFlow flow, long id) {

@@ -8,13 +8,14 @@ import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.LockSpi;
+import io.reprise.broker.model.spi.QueueChange;
 import io.reprise.broker.model.vpn.ClusterLock;
-import io.reprise.broker.model.vpn.QueueChange;
 import java.util.Optional;
 
 /** A lock that the owner holds for this node. Thread-safe. */
-record LinkedLock(LinkedOwner owner, long id, ClusterLock.Holder holder) implements ClusterLock, LinkedOwner.Target {
-    static Optional<ClusterLock> tryLock(LinkedOwner owner, String name, String demand, ClusterLock.Holder holder) {
+record LinkedLock(LinkedOwner owner, long id, ClusterLock.Holder holder) implements LockSpi, LinkedOwner.Target {
+    static Optional<LockSpi> tryLock(LinkedOwner owner, String name, String demand, ClusterLock.Holder holder) {
         LinkedLock lock = new LinkedLock(owner, owner.nextId(), holder);
         if (!Codecs.FLAG.read(
                 owner.open(Command.LOCK.to(lock.id).writeString(name).writeString(demand)))) {

@@ -12,6 +12,7 @@ import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.PendingOutcomeSpi;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -131,10 +132,15 @@ final class LinkedOwner implements LinkHandler {
         targets.values().forEach(target -> target.linkEnded(cause));
     }
 
-    private record Settlement(CompletableFuture<CommitOutcome> outcome) implements PendingOutcome {
+    private record Settlement(CompletableFuture<CommitOutcome> outcome) implements PendingOutcomeSpi {
         @Override
         public CommitOutcome await() {
             return outcome.join();
+        }
+
+        @Override
+        public void whenDecided(Executor executor, Consumer<CommitOutcome> listener) {
+            whenSettled(executor, listener);
         }
 
         @Override

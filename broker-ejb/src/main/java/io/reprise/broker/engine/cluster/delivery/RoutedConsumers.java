@@ -20,7 +20,7 @@ public record RoutedConsumers(Routes routes) {
     public Flow bind(Caller caller, BindRequest request) {
         return routes.call(
                 caller.vpnName(),
-                () -> routes.local().redelivery().bind(caller, request),
+                () -> routes.local().redelivery().bindFlow(caller, request),
                 link -> LinkedFlow.bind(LinkedOwner.of(link), caller, request));
     }
 

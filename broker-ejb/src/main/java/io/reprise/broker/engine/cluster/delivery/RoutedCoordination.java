@@ -1,15 +1,16 @@
 package io.reprise.broker.engine.cluster.delivery;
 
 import io.reprise.broker.engine.cluster.Routes;
+import io.reprise.broker.model.spi.CoordinationSpi;
+import io.reprise.broker.model.spi.LockSpi;
 import io.reprise.broker.model.vpn.ClusterLock;
-import io.reprise.broker.model.vpn.Coordination;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /** Takes locks at the current owner of a VPN. */
-public record RoutedCoordination(Routes routes) implements Coordination {
+public record RoutedCoordination(Routes routes) implements CoordinationSpi {
     @Override
-    public Optional<ClusterLock> tryLock(String vpnName, String name, String demand, ClusterLock.Holder holder) {
+    public Optional<LockSpi> tryLock(String vpnName, String name, String demand, ClusterLock.Holder holder) {
         return routes.call(
                 vpnName,
                 () -> EpochLocks.of(routes.local(), vpnName).tryLock(name, demand, holder),

@@ -10,7 +10,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +87,7 @@ public final class PeerLinks implements Peers, LinkService {
     }
 
     @Override
-    public LinkHandler atOwner(Link link, Broker local) {
+    public LinkHandler atOwner(Link link, BrokerSpi local) {
         return new LinkHandler() {
             @Override
             public void requested(WireReader frame, Reply reply) {

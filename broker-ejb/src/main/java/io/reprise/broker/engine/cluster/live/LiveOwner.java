@@ -9,7 +9,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.message.WireReader;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.Map;
 import java.util.Optional;
@@ -21,11 +21,11 @@ final class LiveOwner implements LinkHandler {
     private static final byte[] DONE = new byte[0];
 
     private final Link link;
-    private final Broker local;
+    private final BrokerSpi local;
     private final Map<Long, ServedStream> streams = new ConcurrentHashMap<>();
     private volatile boolean ended;
 
-    LiveOwner(Link link, Broker local) {
+    LiveOwner(Link link, BrokerSpi local) {
         this.link = link;
         this.local = local;
     }

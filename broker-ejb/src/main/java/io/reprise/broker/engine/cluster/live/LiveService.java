@@ -4,7 +4,7 @@ import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.LinkHandler;
 import io.reprise.broker.engine.cluster.LinkService;
 import io.reprise.broker.engine.cluster.ServiceId;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import java.time.InstantSource;
 
 /** Carries the live side of a VPN over its links. */
@@ -21,7 +21,7 @@ public final class LiveService implements LinkService {
     }
 
     @Override
-    public LinkHandler atOwner(Link link, Broker local) {
+    public LinkHandler atOwner(Link link, BrokerSpi local) {
         return new LiveOwner(link, local);
     }
 

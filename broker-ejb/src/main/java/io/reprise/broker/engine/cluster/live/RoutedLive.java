@@ -13,10 +13,11 @@ import io.reprise.broker.model.live.LiveTap;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.LiveSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -33,10 +34,10 @@ public record RoutedLive(
         Caller caller,
         @Nullable String clientName,
         Function<TopicName, List<PendingOutcome>> earlierSends)
-        implements LiveSubjects {
-    static LiveSubjects local(Broker local, Caller caller, @Nullable String clientName) {
+        implements LiveSpi {
+    static LiveSubjects local(BrokerSpi local, Caller caller, @Nullable String clientName) {
         ClientIdentity client = caller.client();
-        MessageVpn vpn = client == null ? local.vpn(caller.vpnName()) : local.vpn(caller.vpnName(), client);
+        VpnSpi vpn = client == null ? local.vpn(caller.vpnName()) : local.vpn(caller.vpnName(), client);
         return (clientName == null ? vpn : vpn.named(clientName)).live();
     }
 

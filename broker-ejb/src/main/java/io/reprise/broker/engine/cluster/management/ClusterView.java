@@ -12,6 +12,7 @@ import io.reprise.broker.model.management.Cluster;
 import io.reprise.broker.model.management.NodeView;
 import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.object.ObjectName;
+import io.reprise.broker.model.spi.ClusterSpi;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster as one of its nodes sees it. */
-public final class ClusterView implements Cluster, Cluster.Calls {
+public final class ClusterView implements ClusterSpi, Cluster.Calls {
     private static final String ALARMS_TOPIC = "alarms";
     private static final Duration ALARMS_TIMEOUT = Duration.ofSeconds(2);
     private static final ValueCodec<String> VPN_NAME = ValueCodec.of(String.class);
@@ -33,7 +34,7 @@ public final class ClusterView implements Cluster, Cluster.Calls {
             ValueCodec.of(AlarmView.class).list();
 
     private final Routes routes;
-    private final Cluster.Handovers handovers;
+    private final ClusterSpi.Handovers handovers;
     private final Peers peers;
     private final OwnerDirectory owners;
     private final Supplier<@Nullable BrokerException> absence;
@@ -44,7 +45,7 @@ public final class ClusterView implements Cluster, Cluster.Calls {
             Peers peers,
             OwnerDirectory owners,
             Supplier<@Nullable BrokerException> absence,
-            Cluster.Handovers handovers) {
+            ClusterSpi.Handovers handovers) {
         this.handovers = handovers;
         this.routes = routes;
         this.peers = peers;
@@ -126,7 +127,7 @@ public final class ClusterView implements Cluster, Cluster.Calls {
     }
 
     @Override
-    public Optional<Cluster.Handovers> handovers() {
+    public Optional<ClusterSpi.Handovers> handovers() {
         return Optional.of(handovers);
     }
 

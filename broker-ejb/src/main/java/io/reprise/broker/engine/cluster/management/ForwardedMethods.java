@@ -6,13 +6,12 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.management.Transactions;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.management.VpnTraffic;
 import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.replay.ReplayLog;
-import io.reprise.broker.model.replay.Replays;
 import io.reprise.broker.model.session.SessionRecords;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.vpn.Replay;
 import java.lang.reflect.Method;
 import java.util.Map;
@@ -24,7 +23,7 @@ import java.util.stream.Stream;
 final class ForwardedMethods {
     static final Set<Class<?>> INTERFACES = Set.of(
             VpnManagement.class,
-            VpnAdministration.class,
+            AdministrationSpi.class,
             VpnDefinitions.class,
             VpnEndpoints.class,
             EndpointMessages.class,
@@ -33,47 +32,8 @@ final class ForwardedMethods {
             Transactions.class,
             SessionRecords.class,
             Replay.class,
-            Replays.class,
             ReplayLogAdministration.class,
             ReplayLog.class);
-
-    /** Queries that the engine also answers for a VPN that it does not serve. Monitoring must not wait for an owner. */
-    static final Set<String> STATUS_QUERIES =
-            Set.of("vpn", "statistics", "counts", "clients", "rejections", "pushStatistics");
-
-    /** The other methods without side effects, which are repeated at the next owner if their answer is lost. */
-    static final Set<String> QUERIES = Set.of(
-            "after",
-            "before",
-            "beforeTime",
-            "client",
-            "content",
-            "count",
-            "endpoint",
-            "endpointCount",
-            "endpointStatistics",
-            "endpoints",
-            "existsElsewhere",
-            "export",
-            "find",
-            "flows",
-            "get",
-            "ids",
-            "isQueued",
-            "list",
-            "message",
-            "of",
-            "ofEndpoint",
-            "ofVpn",
-            "page",
-            "plan",
-            "preview",
-            "replayLogView",
-            "requireSubscribe",
-            "snapshot",
-            "snapshots",
-            "status",
-            "wasStarted");
 
     private static final Map<String, Method> BY_SIGNATURE =
             all().collect(Collectors.toMap(ForwardedMethods::signature, method -> method));

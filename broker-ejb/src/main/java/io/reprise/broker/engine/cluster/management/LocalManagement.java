@@ -6,19 +6,19 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.PushBoard;
 import io.reprise.broker.model.management.PushStatistics;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.object.ObjectName;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
 import java.util.Set;
 
 /** The management of a VPN in this node's engine. */
-record LocalManagement(Broker local, String vpnName) implements VpnManagement {
+record LocalManagement(BrokerSpi local, String vpnName) implements VpnManagement {
     @Override
-    public VpnAdministration administration() {
+    public AdministrationSpi administration() {
         return local.administration(vpnName);
     }
 

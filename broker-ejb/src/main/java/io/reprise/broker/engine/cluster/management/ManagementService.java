@@ -6,7 +6,7 @@ import io.reprise.broker.engine.cluster.LinkService;
 import io.reprise.broker.engine.cluster.Reply;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.message.WireReader;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 
 /** Runs the management calls of other nodes. Each request has a waiting thread at its sender, which bounds their number. */
 public final class ManagementService implements LinkService {
@@ -16,7 +16,7 @@ public final class ManagementService implements LinkService {
     }
 
     @Override
-    public LinkHandler atOwner(Link link, Broker local) {
+    public LinkHandler atOwner(Link link, BrokerSpi local) {
         VpnManagement management = new LocalManagement(local, link.vpnName());
         return new LinkHandler() {
             @Override

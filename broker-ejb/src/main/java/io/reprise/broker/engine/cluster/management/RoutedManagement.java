@@ -4,6 +4,7 @@ import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.Queries;
 import io.reprise.broker.engine.cluster.Routes;
 import io.reprise.broker.engine.cluster.ServiceId;
+import io.reprise.broker.model.forwarding.Forwarded;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
 import java.lang.reflect.Method;
@@ -41,22 +42,15 @@ public final class RoutedManagement {
     }
 
     private @Nullable Object call(Method method, CallChain chain) {
-        if (ForwardedMethods.INTERFACES.contains(method.getReturnType())) {
-            return handle(method.getReturnType(), chain);
-        }
-        String name = method.getName();
-        if (name.equals("vpnName")) {
-            return vpnName;
-        }
         Supplier<@Nullable Object> local = () -> chain.run(new LocalManagement(routes.local(), vpnName));
         Function<Link, @Nullable Object> remote =
                 link -> chain.readResult(link.call(ServiceId.MANAGEMENT, chain.encode()));
-        if (ForwardedMethods.STATUS_QUERIES.contains(name)) {
-            return Queries.withoutWaiting(routes, vpnName, local, remote);
-        }
-        return ForwardedMethods.QUERIES.contains(name)
-                ? Queries.atOwner(routes, vpnName, local, remote)
-                : routes.call(vpnName, local, remote);
+        return switch (method.getAnnotation(Forwarded.class).value()) {
+            case HANDLE -> handle(method.getReturnType(), chain);
+            case STATUS -> Queries.withoutWaiting(routes, vpnName, local, remote);
+            case QUERY -> Queries.atOwner(routes, vpnName, local, remote);
+            case CHANGE -> routes.call(vpnName, local, remote);
+        };
     }
 
     private static <T> T proxy(Class<T> type, Function<CallChain.Step, @Nullable Object> calls) {

@@ -6,6 +6,7 @@ import io.reprise.broker.model.management.NodeView;
 import io.reprise.broker.model.management.PushBoard;
 import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.object.ObjectName;
+import io.reprise.broker.model.spi.ClusterSpi;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import java.util.function.Predicate;
  *
  * @param served whether the engine serves the VPN of a name
  */
-public record SingleNode(String localNode, Predicate<String> served, PushBoard pushes) implements Cluster {
+public record SingleNode(String localNode, Predicate<String> served, PushBoard pushes) implements ClusterSpi {
     @Override
     public List<NodeView> nodes() {
         return List.of(new NodeView(localNode, NodeView.State.STANDALONE, "", "", ""));
@@ -44,6 +45,11 @@ public record SingleNode(String localNode, Predicate<String> served, PushBoard p
 
     @Override
     public Optional<Cluster.Calls> calls() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Handovers> handovers() {
         return Optional.empty();
     }
 }

@@ -28,9 +28,9 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.publish.PendingOutcome;
-import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.ThreadPools;
-import io.reprise.broker.model.vpn.VpnEndListeners;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ThreadPools;
+import io.reprise.broker.model.spi.VpnEndListeners;
 import io.reprise.broker.model.work.SerialWork;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -249,7 +249,7 @@ public final class ClusterRoutes implements Routes, Membership {
     }
 
     @Override
-    public Broker local() {
+    public BrokerSpi local() {
         return engine.local();
     }
 

@@ -11,18 +11,18 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.definition.BrokerDefinitions;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.management.Cluster;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnView;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ClusterSpi;
+import io.reprise.broker.model.spi.CoordinationSpi;
+import io.reprise.broker.model.spi.RedeliverySpi;
+import io.reprise.broker.model.spi.RoutingSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.Coordination;
 import io.reprise.broker.model.vpn.HealthCheck;
-import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.model.vpn.Redelivery;
 import io.reprise.broker.model.vpn.Replay;
-import io.reprise.broker.model.vpn.Routing;
 import io.reprise.broker.model.vpn.VpnName;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -36,7 +36,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The broker as the clients of a cluster node see it: it serves every VPN, whichever node owns it. Thread-safe. */
-public final class RoutedBroker implements Broker {
+public final class RoutedBroker implements BrokerSpi {
     private static final System.Logger LOG = SafeLogger.of(RoutedBroker.class);
     private static final String VPNS_CHANGED = "vpns-changed";
     private static final Duration ANNOUNCEMENT_LIMIT = Duration.ofSeconds(2);
@@ -44,9 +44,9 @@ public final class RoutedBroker implements Broker {
 
     private final ClusterRoutes routes;
     private final FeatureHost features;
-    private final Broker local;
+    private final BrokerSpi local;
     private final RoutedRouting routing;
-    private final Cluster cluster;
+    private final ClusterSpi cluster;
 
     /** Also makes the three singletons route their calls. */
     public RoutedBroker(ClusterRoutes routes, FeatureHost features) {
@@ -56,8 +56,8 @@ public final class RoutedBroker implements Broker {
         this.routing = new RoutedRouting(routes);
         this.cluster = new ClusterView(
                 routes, routes.peers(), routes.engine().owners(), routes::absence, new VpnHandovers(routes));
-        features.routeThrough(Routing.class, routing);
-        features.routeThrough(Redelivery.class, new RoutedRedelivery(routes));
+        features.routeThrough(RoutingSpi.class, routing);
+        features.routeThrough(RedeliverySpi.class, new RoutedRedelivery(routes));
         features.routeThrough(Replay.class, RoutedManagement.replay(routes));
         routes.peers().serve(VPNS_CHANGED, request -> {
             routes.engine().discoverVpns();
@@ -66,13 +66,13 @@ public final class RoutedBroker implements Broker {
     }
 
     @Override
-    public MessageVpn vpn(String name) {
-        return routing.connect(Caller.management(name));
+    public VpnSpi vpn(String name) {
+        return routing.open(Caller.management(name));
     }
 
     @Override
-    public MessageVpn vpn(String name, ClientIdentity client) {
-        return routing.connect(Caller.client(name, client));
+    public VpnSpi vpn(String name, ClientIdentity client) {
+        return routing.open(Caller.client(name, client));
     }
 
     /** Succeeds during a takeover, because calls then wait for the next owner. */
@@ -97,7 +97,7 @@ public final class RoutedBroker implements Broker {
     }
 
     @Override
-    public VpnAdministration administration(String vpnName) {
+    public AdministrationSpi administration(String vpnName) {
         return routes.management(vpnName).administration();
     }
 
@@ -115,7 +115,7 @@ public final class RoutedBroker implements Broker {
 
     @Override
     public void deleteVpn(String name, long expectedVersion) {
-        routing.connect(Caller.management(name)).call(new VpnCall.Delete(expectedVersion));
+        routing.open(Caller.management(name)).call(new VpnCall.Delete(expectedVersion));
         announceVpns();
     }
 
@@ -133,18 +133,18 @@ public final class RoutedBroker implements Broker {
     }
 
     @Override
-    public Routing routing() {
-        return features.reference(Routing.class);
+    public RoutingSpi routing() {
+        return features.routing();
     }
 
     @Override
     public Replay replay() {
-        return features.reference(Replay.class);
+        return features.replay();
     }
 
     @Override
-    public Redelivery redelivery() {
-        return features.reference(Redelivery.class);
+    public RedeliverySpi redelivery() {
+        return features.redelivery();
     }
 
     @Override
@@ -153,12 +153,12 @@ public final class RoutedBroker implements Broker {
     }
 
     @Override
-    public Cluster cluster() {
+    public ClusterSpi cluster() {
         return cluster;
     }
 
     @Override
-    public Optional<Coordination> coordination() {
+    public Optional<CoordinationSpi> coordination() {
         return Optional.of(new RoutedCoordination(routes));
     }
 

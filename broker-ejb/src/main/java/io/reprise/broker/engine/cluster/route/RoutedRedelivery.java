@@ -6,13 +6,13 @@ import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.Redelivery;
 
 /** Calls the Redelivery singleton of each VPN's owner. */
-record RoutedRedelivery(ClusterRoutes routes) implements Redelivery {
+record RoutedRedelivery(ClusterRoutes routes) implements RedeliverySpi {
     @Override
-    public Flow bind(Caller caller, BindRequest request) {
+    public Flow bindFlow(Caller caller, BindRequest request) {
         return new RoutedConsumers(routes).bind(caller, request);
     }
 

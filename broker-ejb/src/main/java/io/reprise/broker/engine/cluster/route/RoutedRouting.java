@@ -5,15 +5,15 @@ import io.reprise.broker.model.delivery.DurableSubscription;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.Routing;
 import java.util.Set;
 
 /** Calls the Routing singleton of each VPN's owner. */
-record RoutedRouting(ClusterRoutes routes) implements Routing {
+record RoutedRouting(ClusterRoutes routes) implements RoutingSpi {
     @Override
-    public RoutedVpn connect(Caller caller) {
+    public RoutedVpn open(Caller caller) {
         ClusterVpn vpn = routes.vpn(caller.vpnName());
         RoutedVpn connection =
                 new RoutedVpn(routes, vpn, caller, null, routes.engine().connection(caller));

@@ -3,32 +3,24 @@ package io.reprise.broker.engine.cluster.route;
 import io.reprise.broker.engine.cluster.LinkedDelivery;
 import io.reprise.broker.engine.cluster.NotExecutedException;
 import io.reprise.broker.engine.cluster.delivery.RoutedConnection;
-import io.reprise.broker.engine.cluster.delivery.RoutedConsumers;
 import io.reprise.broker.engine.cluster.link.Target;
 import io.reprise.broker.engine.cluster.live.RoutedLive;
-import io.reprise.broker.engine.cluster.management.RoutedManagement;
 import io.reprise.broker.engine.cluster.send.SendRequest;
 import io.reprise.broker.engine.cluster.send.Step;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.consumer.RemoteConnection;
-import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.Flow;
-import io.reprise.broker.model.delivery.TemporaryEndpoint;
-import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.live.LiveSubjects;
-import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -45,14 +37,14 @@ record RoutedVpn(
         ClusterVpn vpn,
         Caller caller,
         @Nullable String clientName,
-        MessageVpn local) implements MessageVpn {
+        VpnSpi local) implements VpnSpi {
     @Override
     public String name() {
         return caller.vpnName();
     }
 
     @Override
-    public MessageVpn named(String name) {
+    public VpnSpi named(String name) {
         return new RoutedVpn(routes, vpn, caller, name, local.named(name));
     }
 
@@ -160,28 +152,8 @@ record RoutedVpn(
     }
 
     @Override
-    public Flow bind(BindRequest request) {
-        return new RoutedConsumers(routes).bind(caller, request);
-    }
-
-    @Override
     public RemoteConnection openRemoteConnection(Executor executor) {
         return new RoutedConnection(this, executor);
-    }
-
-    @Override
-    public TemporaryEndpoint createTemporary(TemporaryRequest request) {
-        return new RoutedConsumers(routes).createTemporary(caller, request);
-    }
-
-    @Override
-    public Browse browse(EndpointKind kind, String endpointName, String selector) {
-        return new RoutedConsumers(routes).browse(caller, kind, endpointName, selector);
-    }
-
-    @Override
-    public EndpointAdministration endpoints() {
-        return RoutedManagement.of(routes, name()).endpoints(caller);
     }
 
     @Override

@@ -18,7 +18,7 @@ sealed interface VpnCall {
     record Connect() implements VpnCall {
         @Override
         public byte[] run(ClusterEngine engine, Caller caller) {
-            engine.local().routing().connect(caller);
+            engine.local().routing().open(caller);
             return new byte[0];
         }
     }

@@ -14,7 +14,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Caller;
 
 /** Carries {@link VpnCall}s to the owner. */
@@ -44,7 +44,7 @@ record VpnCalls(ClusterEngine engine) implements LinkService {
     }
 
     @Override
-    public LinkHandler atOwner(Link link, Broker local) {
+    public LinkHandler atOwner(Link link, BrokerSpi local) {
         return new LinkHandler() {
             @Override
             public void requested(WireReader frame, Reply reply) {

@@ -5,7 +5,7 @@ import io.reprise.broker.engine.cluster.link.OwnerRoute;
 import io.reprise.broker.engine.cluster.link.Target;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.Cluster;
+import io.reprise.broker.model.spi.ClusterSpi;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * Moves VPNs at an administrator's request. The node that has the request asks the owner to {@link VpnRelease release} the VPN, and waits
  * until it reaches the next owner. Thread-safe.
  */
-final class VpnHandovers implements Cluster.Handovers {
+final class VpnHandovers implements ClusterSpi.Handovers {
     private final ClusterRoutes routes;
     private final VpnRelease release;
 
@@ -30,11 +30,11 @@ final class VpnHandovers implements Cluster.Handovers {
     }
 
     @Override
-    public Cluster.Move handOver(String vpnName, String node) {
+    public ClusterSpi.Move handOver(String vpnName, String node) {
         OwnerRoute route = routes.vpn(vpnName).route();
         requireMember(node);
         Target before = route.awaitOwnerAfter(0);
-        Cluster.Move move = new Cluster.Move(vpnName, nodeOf(before), node);
+        ClusterSpi.Move move = new ClusterSpi.Move(vpnName, nodeOf(before), node);
         if (!move.fromNode().equals(node)) {
             release.request(move);
             String owner = nodeOf(route.awaitOwnerAfter(before.epochNumber()));
@@ -70,7 +70,7 @@ final class VpnHandovers implements Cluster.Handovers {
     }
 
     @Override
-    public List<Cluster.Move> rebalance() {
+    public List<ClusterSpi.Move> rebalance() {
         BrokerException absence = routes.absence();
         if (absence != null) {
             throw absence;
@@ -78,7 +78,7 @@ final class VpnHandovers implements Cluster.Handovers {
         Map<String, Deque<String>> owned = servedByMember();
         Comparator<Map.Entry<String, Deque<String>>> byCount =
                 Comparator.comparingInt(member -> member.getValue().size());
-        List<Cluster.Move> moves = new ArrayList<>();
+        List<ClusterSpi.Move> moves = new ArrayList<>();
         while (true) {
             var most = Collections.max(owned.entrySet(), byCount);
             var fewest = Collections.min(owned.entrySet(), byCount);

@@ -6,7 +6,7 @@ import io.reprise.broker.engine.cluster.Peers;
 import io.reprise.broker.engine.cluster.codec.ValueCodec;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.Cluster;
+import io.reprise.broker.model.spi.ClusterSpi;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 final class VpnRelease {
     private static final String RELEASE = "release-vpn";
     private static final String SUCCESSION = "vpn-succession";
-    private static final ValueCodec<Cluster.Move> MOVES = ValueCodec.of(Cluster.Move.class);
+    private static final ValueCodec<ClusterSpi.Move> MOVES = ValueCodec.of(ClusterSpi.Move.class);
     private static final ValueCodec<Succession> SUCCESSIONS = ValueCodec.of(Succession.class);
 
     private final ClusterRoutes routes;
@@ -47,7 +47,7 @@ final class VpnRelease {
     }
 
     /** Has the owner release the VPN, and waits for that. */
-    void request(Cluster.Move move) {
+    void request(ClusterSpi.Move move) {
         if (move.fromNode().equals(peers.node())) {
             release(move);
         } else {
@@ -55,7 +55,7 @@ final class VpnRelease {
         }
     }
 
-    private void release(Cluster.Move move) {
+    private void release(ClusterSpi.Move move) {
         if (!releasing.add(move.vpnName())) {
             throw refusal(move, "another handover is in progress");
         }
@@ -74,7 +74,7 @@ final class VpnRelease {
         }
     }
 
-    private void announce(Cluster.Move move, long epoch) {
+    private void announce(ClusterSpi.Move move, long epoch) {
         List<Peers.Peer> members = peers.members();
         Peers.Peer successor = members.stream()
                 .filter(peer -> peer.node().equals(move.toNode()))
@@ -116,7 +116,7 @@ final class VpnRelease {
         }
     }
 
-    static BrokerException refusal(Cluster.Move move, String reason) {
+    static BrokerException refusal(ClusterSpi.Move move, String reason) {
         return new BrokerException(
                 ErrorCode.NOT_ALLOWED,
                 "Cannot hand VPN '" + move.vpnName() + "' over to node '" + move.toNode() + "': " + reason);

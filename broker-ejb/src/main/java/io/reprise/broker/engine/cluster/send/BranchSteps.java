@@ -6,7 +6,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.CommitOutcome.Unknown;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,7 +28,7 @@ public final class BranchSteps {
     }
 
     /** Blocks until the step's outcome. */
-    public CommitOutcome run(SendRequest request, MessageVpn local) {
+    public CommitOutcome run(SendRequest request, VpnSpi local) {
         BranchId branch = Objects.requireNonNull(request.branch());
         if (request.step() != Step.PREPARE) {
             return decide(request, local, preparedHere.remove(branch));
@@ -40,7 +40,7 @@ public final class BranchSteps {
         return outcome;
     }
 
-    private CommitOutcome decide(SendRequest request, MessageVpn local, boolean knownPrepared) {
+    private CommitOutcome decide(SendRequest request, VpnSpi local, boolean knownPrepared) {
         long startNanos = System.nanoTime();
         CommitOutcome outcome = sends.submit(request, local).await();
         for (int attempt = 1;

@@ -12,7 +12,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.work.SerialWork;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,7 +93,7 @@ final class HostedSends implements LinkHandler {
             if (epoch.isEnding() || !link.isOpen()) {
                 throw new NotExecutedException("The link to the owner of VPN '" + link.vpnName() + "' is ending");
             }
-            MessageVpn vpn = service.engine().connection(request.caller());
+            VpnSpi vpn = service.engine().connection(request.caller());
             request.run(request.clientName() == null ? vpn : vpn.named(request.clientName()))
                     .whenSettled(Runnable::run, outcome -> answer(taken, outcome));
         } catch (RuntimeException e) {

@@ -11,8 +11,8 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Unknown;
-import io.reprise.broker.model.publish.PendingOutcome;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.PendingOutcomeSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -20,17 +20,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A request at its sender's node, and its outcome. {@link SendQueue} enforces its time limit. Thread-safe. */
-final class PendingSend implements PendingOutcome {
+final class PendingSend implements PendingOutcomeSpi {
     private static final System.Logger LOG = SafeLogger.of(PendingSend.class);
 
     final SendRequest request;
     final long createdNanos = System.nanoTime();
-    private final MessageVpn local;
+    private final VpnSpi local;
     private final List<LinkedDelivery> acknowledged;
     private final CompletableFuture<CommitOutcome> outcome = new CompletableFuture<>();
 
     /** @param local the sender's connection to this node's engine */
-    PendingSend(SendRequest request, MessageVpn local, List<LinkedDelivery> acknowledged) {
+    PendingSend(SendRequest request, VpnSpi local, List<LinkedDelivery> acknowledged) {
         this.request = request;
         this.local = local;
         this.acknowledged = acknowledged;
@@ -90,5 +90,10 @@ final class PendingSend implements PendingOutcome {
     @Override
     public void whenSettled(Executor executor, Consumer<CommitOutcome> listener) {
         var unused = outcome.thenAccept(result -> executor.execute(() -> listener.accept(result)));
+    }
+
+    @Override
+    public void whenDecided(Executor executor, Consumer<CommitOutcome> listener) {
+        whenSettled(executor, listener);
     }
 }

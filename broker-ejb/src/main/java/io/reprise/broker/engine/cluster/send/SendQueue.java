@@ -12,9 +12,9 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Unknown;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.work.SerialWork;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ public final class SendQueue {
      *
      * @param local the sender's connection to this node's engine
      */
-    public PendingOutcome submit(SendRequest request, MessageVpn local) {
+    public PendingOutcome submit(SendRequest request, VpnSpi local) {
         List<LinkedDelivery> linked = new ArrayList<>(0);
         boolean anyLocal = false;
         for (Delivery delivery : request.unit().acknowledgements()) {

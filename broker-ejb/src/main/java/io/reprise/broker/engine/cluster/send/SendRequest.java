@@ -15,8 +15,8 @@ import io.reprise.broker.model.publish.CommitTicket;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.session.SessionChange;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongFunction;
@@ -47,7 +47,7 @@ public record SendRequest(
     private static final long MAX_BYTES = Integer.MAX_VALUE / 2;
 
     /** Runs the request on a local engine. All steps but {@link Step#COMMIT} block until their outcome. */
-    PendingOutcome run(MessageVpn vpn) {
+    PendingOutcome run(VpnSpi vpn) {
         return switch (step) {
             case COMMIT -> vpn.submit(unit);
             case PREPARE -> PendingOutcome.of(vpn.prepare(xid(), unit));

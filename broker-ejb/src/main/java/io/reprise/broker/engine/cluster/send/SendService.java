@@ -7,7 +7,7 @@ import io.reprise.broker.engine.cluster.LinkService;
 import io.reprise.broker.engine.cluster.NotExecutedException;
 import io.reprise.broker.engine.cluster.OwnedEpoch;
 import io.reprise.broker.engine.cluster.ServiceId;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import java.time.Duration;
 
 /**
@@ -22,7 +22,7 @@ public record SendService(ClusterEngine engine, Duration timeout) implements Lin
     }
 
     @Override
-    public LinkHandler atOwner(Link link, Broker local) {
+    public LinkHandler atOwner(Link link, BrokerSpi local) {
         OwnedEpoch epoch = engine.owned(link.vpnName());
         if (epoch == null || epoch.epoch() != link.epoch()) {
             throw new NotExecutedException("the ownership epoch is over");

@@ -18,7 +18,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.message.WireReader;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +54,7 @@ class LinksTest {
         }
 
         @Override
-        public LinkHandler atOwner(Link link, Broker local) {
+        public LinkHandler atOwner(Link link, BrokerSpi local) {
             accepted.add((ClusterLink) link);
             return this;
         }

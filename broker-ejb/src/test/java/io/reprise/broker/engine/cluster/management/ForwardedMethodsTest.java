@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.cluster.codec.ValueCodec;
+import io.reprise.broker.model.forwarding.Forwarded;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
-import java.lang.reflect.Method;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -24,10 +24,15 @@ class ForwardedMethodsTest {
     }
 
     @Test
-    void everyListedQueryExists() {
-        assertThat(ForwardedMethods.all().map(Method::getName))
-                .containsAll(ForwardedMethods.QUERIES)
-                .containsAll(ForwardedMethods.STATUS_QUERIES);
+    void everyForwardedMethodDeclaresWhetherItMayBeRepeated() {
+        assertThat(ForwardedMethods.all()).isNotEmpty().allMatch(method -> method.isAnnotationPresent(Forwarded.class));
+    }
+
+    @Test
+    void exactlyTheMethodsThatReturnAForwardedInterfaceAreHandles() {
+        assertThat(ForwardedMethods.all())
+                .allMatch(method -> ForwardedMethods.INTERFACES.contains(method.getReturnType())
+                        == (method.getAnnotation(Forwarded.class).value() == Forwarded.Kind.HANDLE));
     }
 
     @Test

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LinkedManagementTest {
     private final InMemoryCluster cluster = InMemoryCluster.start(2);
-    private final Broker broker = cluster.node(1).broker();
+    private final Broker broker = cluster.node(1).api();
     private final VpnAdministration vpn = cluster.node(1).administration();
 
     @AfterEach

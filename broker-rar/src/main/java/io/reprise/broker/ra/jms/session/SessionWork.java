@@ -8,7 +8,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.ra.jms.session.ClientDelivery.State;
 import jakarta.jms.JMSException;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class SessionWork {
     private static final System.Logger LOG = SafeLogger.of(SessionWork.class);
 
-    private final MessageVpn vpn;
+    private final VpnSpi vpn;
     private final BranchSeat branch;
     private final AcknowledgeMode mode;
     private final Executor executor;
@@ -38,14 +38,14 @@ public final class SessionWork {
     private final Set<ConsumerLink> liveInTransaction = new LinkedHashSet<>();
     private final Map<PendingOutcome, ClientDelivery> acknowledging = new LinkedHashMap<>();
 
-    public SessionWork(MessageVpn vpn, BranchSeat branch, AcknowledgeMode mode, Executor executor) {
+    public SessionWork(VpnSpi vpn, BranchSeat branch, AcknowledgeMode mode, Executor executor) {
         this.vpn = vpn;
         this.branch = branch;
         this.mode = mode;
         this.executor = executor;
     }
 
-    MessageVpn vpn() {
+    VpnSpi vpn() {
         return vpn;
     }
 

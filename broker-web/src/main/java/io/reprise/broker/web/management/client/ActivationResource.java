@@ -4,7 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ActivationView;
 import io.reprise.broker.model.management.Activations;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
@@ -92,7 +92,7 @@ public final class ActivationResource extends EngineResource {
     }
 
     private Activations activations(String vpn) {
-        Broker broker = broker();
+        BrokerSpi broker = broker();
         broker.vpn(vpn);
         return broker.shared(Activations.class, Activations::new);
     }

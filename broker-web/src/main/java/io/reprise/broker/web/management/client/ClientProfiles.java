@@ -98,7 +98,7 @@ public final class ClientProfiles extends EngineResource {
     }
 
     private Row row(VpnCall call, String api, String name) {
-        String vpn = broker().administration(call.vpn()).vpnName();
+        String vpn = broker().vpn(call.vpn()).name();
         if (!name.equals(DEFAULT)) {
             throw new BrokerException(
                     ErrorCode.NOT_FOUND, "client profile '" + name + "' of VPN '" + vpn + "' does not exist");

@@ -1,7 +1,7 @@
 package io.reprise.broker.web.management.client;
 
 import io.reprise.broker.model.management.ClientView;
-import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
@@ -72,7 +72,7 @@ public final class ClientResource extends EngineResource {
         return query.answer(row(call, administration(call).client(client))).build();
     }
 
-    private VpnAdministration administration(VpnCall call) {
+    private AdministrationSpi administration(VpnCall call) {
         return broker().administration(call.vpn());
     }
 

@@ -2,7 +2,7 @@ package io.reprise.broker.web.management.client;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.wire.ConnectionView;
 import io.reprise.broker.model.wire.ListenerView;
 import io.reprise.broker.model.wire.WireRegistry;
@@ -100,7 +100,7 @@ public final class ConnectionResource extends EngineResource {
     }
 
     private WireRegistry registry(VpnCall call) {
-        Broker broker = broker();
+        BrokerSpi broker = broker();
         broker.vpn(call.vpn());
         return broker.shared(WireRegistry.class, WireRegistry::new);
     }

@@ -6,8 +6,8 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.management.VpnEndpoints;
-import io.reprise.broker.model.vpn.Redelivery;
-import io.reprise.broker.model.vpn.Routing;
+import io.reprise.broker.model.spi.RedeliverySpi;
+import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.web.management.VpnCall;
 import jakarta.ws.rs.PathParam;
 import java.util.List;
@@ -56,7 +56,7 @@ public final class EndpointCall extends VpnCall {
     }
 
     /** Returns the messages of the endpoint, or throws NOT_FOUND. */
-    public EndpointMessages messages(Routing routing, Redelivery redelivery) {
+    public EndpointMessages messages(RoutingSpi routing, RedeliverySpi redelivery) {
         existing(routing.endpoints(management()));
         return redelivery.messages(management(), kind(), name);
     }

@@ -1,9 +1,9 @@
 package io.reprise.broker.web.management.message;
 
 import io.reprise.broker.model.live.SnapshotView;
-import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.Listing;
@@ -17,7 +17,7 @@ import java.util.Map;
  *
  * @param showsPayloads whether the caller may see payloads (spec 5.4)
  */
-public record SnapshotListing(VpnCall call, MessageVpn vpn, VpnAdministration administration, boolean showsPayloads)
+public record SnapshotListing(VpnCall call, VpnSpi vpn, AdministrationSpi administration, boolean showsPayloads)
         implements Listing {
     static final String SEGMENT = "snapshots";
     static final String SUBJECT = "subject";

@@ -3,8 +3,8 @@ package io.reprise.broker.web.management.message;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveMessage;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.request.JsonFields;
@@ -77,7 +77,7 @@ public final class Snapshots extends EngineResource {
     }
 
     private SnapshotListing listing(VpnCall call) {
-        Broker broker = broker();
+        BrokerSpi broker = broker();
         return new SnapshotListing(
                 call, broker.vpn(call.vpn()), broker.administration(call.vpn()), call.showsPayloads());
     }

@@ -7,7 +7,7 @@ import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.object.VpnObjects;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.management.Figures;
 import io.reprise.broker.web.management.VpnCall;
@@ -130,7 +130,7 @@ public final class ObjectCall extends VpnCall {
         return result;
     }
 
-    Row row(ObjectView view, String api, Broker broker) {
+    Row row(ObjectView view, String api, BrokerSpi broker) {
         Map<String, Object> attributes = new LinkedHashMap<>(fixedNames());
         attributes.put(kind().nameAttribute(), view.name().name());
         attributes.putAll(view.values().toMap());

@@ -2,13 +2,13 @@ package io.reprise.broker.web.management.object;
 
 import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.object.VpnObjects;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.Listing;
 import java.util.List;
 
 /** A collection of a VPN's named objects, in the order of names. */
-record ObjectListing(ObjectCall call, String api, Broker broker, VpnObjects objects) implements Listing {
+record ObjectListing(ObjectCall call, String api, BrokerSpi broker, VpnObjects objects) implements Listing {
     @Override
     public Columns columns() {
         return call.columns(api);

@@ -54,7 +54,7 @@ public final class ReplayActions extends EngineResource {
         boolean operator = request.isUserInRole(Roles.ADMIN) || request.isUserInRole(Roles.OPERATOR);
         Caller caller = operator ? call.management() : Caller.client(call.vpn(), Callers.of(request));
         // A client without the permission must not learn the name of the log.
-        routing.connect(caller).requirePermission(call.kind(), call.name(), Permission.CONSUME);
+        routing.open(caller).requirePermission(call.kind(), call.name(), Permission.CONSUME);
         ReplayOrder aligned =
                 requireLog(call, order.logName()).map(order::alignedWith).orElse(order);
         return SempAnswers.done(call.semp(), run(call, caller, aligned));

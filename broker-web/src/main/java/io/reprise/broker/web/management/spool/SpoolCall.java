@@ -2,8 +2,8 @@ package io.reprise.broker.web.management.spool;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.vpn.Replay;
-import io.reprise.broker.model.vpn.Routing;
 import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
@@ -35,7 +35,7 @@ public class SpoolCall extends VpnCall {
         return collection.equals(ReplayLogCall.SEGMENT);
     }
 
-    Spool<?> spool(Routing routing, Replay replay) {
+    Spool<?> spool(RoutingSpi routing, Replay replay) {
         return isLog()
                 ? new ReplayLogSpool(log, replay.logs(management()))
                 : new EndpointSpool(endpoint, routing.endpoints(management()));

@@ -2,9 +2,9 @@ package io.reprise.broker.web.management.spool;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Replay;
-import io.reprise.broker.model.vpn.Routing;
 import io.reprise.broker.web.condition.Preconditions;
 import io.reprise.broker.web.management.replay.ReplayLogCall;
 import io.reprise.broker.web.semp.Columns;
@@ -24,7 +24,7 @@ public final class SubscriptionCall extends SpoolCall {
     String filter = "";
 
     @Override
-    Spool<?> spool(Routing routing, Replay replay) {
+    Spool<?> spool(RoutingSpi routing, Replay replay) {
         if (isLog() != segment.equals(ReplayLogCall.FILTERS)) {
             throw new NotFoundException();
         }

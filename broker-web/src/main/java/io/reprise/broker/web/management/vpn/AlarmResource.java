@@ -2,7 +2,7 @@ package io.reprise.broker.web.management.vpn;
 
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.management.Alarms;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;
@@ -43,7 +43,7 @@ public final class AlarmResource extends EngineResource {
     @Path("monitor/msgVpns/{vpn}/alarms")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam VpnCall call) {
-        Broker broker = broker();
+        BrokerSpi broker = broker();
         broker.vpn(call.vpn());
         Alarms alarms = broker.shared(Alarms.class, Alarms::new);
         String link = call.link("monitor", "alarms");

@@ -1,10 +1,10 @@
 package io.reprise.broker.web.management.vpn;
 
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnView;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.VpnName;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.condition.Conditional;
@@ -66,7 +66,7 @@ public final class ConfigVpns extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam VpnCall vpns) {
         SempCall call = vpns.semp();
-        Broker broker = broker();
+        BrokerSpi broker = broker();
         return ListQuery.answer(
                 call,
                 new VpnListing(
@@ -115,7 +115,7 @@ public final class ConfigVpns extends EngineResource {
     }
 
     private VpnView replaceOrCreate(VpnCall call, VpnSettings settings) {
-        Broker broker = broker();
+        BrokerSpi broker = broker();
         if (broker.vpnNames().contains(call.vpn())) {
             return change(broker.administration(call.vpn()), call, settings);
         }
@@ -123,7 +123,7 @@ public final class ConfigVpns extends EngineResource {
         return broker.createVpn(VpnName.of(call.vpn()), settings);
     }
 
-    private static VpnView change(VpnAdministration vpn, VpnCall call, VpnSettings settings) {
+    private static VpnView change(AdministrationSpi vpn, VpnCall call, VpnSettings settings) {
         VpnView view = vpn.vpn();
         preconditions(call).require(view.version());
         return vpn.changeVpn(settings, view.version());
@@ -135,7 +135,7 @@ public final class ConfigVpns extends EngineResource {
     @Consumes({MediaType.APPLICATION_JSON, "application/merge-patch+json"})
     @RolesAllowed(Roles.ADMIN)
     public Response change(@BeanParam VpnCall call, InputStream json) {
-        VpnAdministration vpn = broker().administration(call.vpn());
+        AdministrationSpi vpn = broker().administration(call.vpn());
         Map<String, @Nullable Object> body = JsonText.readObject(json);
         return NewestVersion.on(() -> {
             VpnView view = vpn.vpn();
@@ -167,7 +167,7 @@ public final class ConfigVpns extends EngineResource {
     public Response delete(@BeanParam VpnCall call) {
         call.semp().requireNoParameters();
         return NewestVersion.on(() -> {
-            Broker broker = broker();
+            BrokerSpi broker = broker();
             VpnView view = broker.administration(call.vpn()).vpn();
             preconditions(call).require(view.version());
             broker.deleteVpn(call.vpn(), view.version());

@@ -2,7 +2,7 @@ package io.reprise.broker.web.management.vpn;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.Cluster;
+import io.reprise.broker.model.spi.ClusterSpi;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.request.JsonFields;
@@ -42,7 +42,7 @@ public final class HandoverResource extends EngineResource {
         fields.require(NODE_NAME, allowed);
         String node = fields.text(NODE_NAME, allowed).orElse("");
         fields.problems().throwIfAny();
-        Cluster.Handovers handovers = broker().cluster()
+        ClusterSpi.Handovers handovers = broker().cluster()
                 .handovers()
                 .orElseThrow(() -> new BrokerException(
                         ErrorCode.NOT_ALLOWED, "Cannot hand a VPN over: this server is not a node of a cluster"));
@@ -56,14 +56,16 @@ public final class HandoverResource extends EngineResource {
     public Response rebalance(@Context UriInfo uri, @Context Request request, InputStream json) {
         SempCall call = new SempCall(request.getMethod(), uri);
         JsonFields.requireEmptyBody(call.uri(), json);
-        List<Cluster.Move> moves =
-                broker().cluster().handovers().map(Cluster.Handovers::rebalance).orElse(List.of());
+        List<ClusterSpi.Move> moves = broker().cluster()
+                .handovers()
+                .map(ClusterSpi.Handovers::rebalance)
+                .orElse(List.of());
         return SempAnswers.done(
                 call,
                 Map.of("moves", moves.stream().map(HandoverResource::attributes).toList()));
     }
 
-    private static Map<String, Object> attributes(Cluster.Move move) {
+    private static Map<String, Object> attributes(ClusterSpi.Move move) {
         Map<String, Object> attributes = new LinkedHashMap<>();
         attributes.put(VpnCall.VPN_NAME, move.vpnName());
         attributes.put("previousOwnerNode", move.fromNode());

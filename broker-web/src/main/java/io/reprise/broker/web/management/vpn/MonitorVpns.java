@@ -2,10 +2,10 @@ package io.reprise.broker.web.management.vpn;
 
 import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.management.Statistic;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnStatistics;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.Figures;
@@ -66,7 +66,7 @@ public final class MonitorVpns extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@Context UriInfo uri, @Context Request request) {
         SempCall call = new SempCall(request.getMethod(), uri);
-        Broker broker = broker();
+        BrokerSpi broker = broker();
         return ListQuery.answer(call, new VpnListing(broker.vpnNames(), COLUMNS, name -> row(call, broker, name)));
     }
 
@@ -79,10 +79,10 @@ public final class MonitorVpns extends EngineResource {
         return query.answer(row(call, broker(), vpn)).build();
     }
 
-    private Row row(SempCall call, Broker broker, String name) {
-        VpnAdministration vpn = broker.administration(name);
+    private Row row(SempCall call, BrokerSpi broker, String name) {
+        AdministrationSpi vpn = broker.administration(name);
         Map<String, Object> attributes = new LinkedHashMap<>();
-        attributes.put(VpnCall.VPN_NAME, vpn.vpnName());
+        attributes.put(VpnCall.VPN_NAME, name);
         VpnStatistics statistics = vpn.statistics();
         attributes.put("ownerNode", broker.cluster().owner(name).orElse(""));
         Figures.addTo(attributes, statistics);
@@ -96,6 +96,6 @@ public final class MonitorVpns extends EngineResource {
         if (call.isAtRoot()) {
             attributes.put("state", served && vpn.vpn().settings().enabled() ? "up" : "down");
         }
-        return new Row(vpn.vpnName(), attributes, call.links(COLLECTIONS, "monitor", "msgVpns", vpn.vpnName()));
+        return new Row(name, attributes, call.links(COLLECTIONS, "monitor", "msgVpns", name));
     }
 }

@@ -1,8 +1,8 @@
 package io.reprise.broker.web.management.vpn;
 
-import io.reprise.broker.model.management.Cluster;
 import io.reprise.broker.model.management.NodeView;
-import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ClusterSpi;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.security.Roles;
@@ -42,8 +42,8 @@ public final class NodeResource extends EngineResource {
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@Context UriInfo uri, @Context Request request) {
         SempCall call = new SempCall(request.getMethod(), uri);
-        Broker broker = broker();
-        Cluster cluster = broker.cluster();
+        BrokerSpi broker = broker();
+        ClusterSpi cluster = broker.cluster();
         List<String> owners = broker.vpnNames().stream()
                 .flatMap(vpn -> cluster.owner(vpn).stream())
                 .toList();

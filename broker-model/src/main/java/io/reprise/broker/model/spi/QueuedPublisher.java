@@ -1,4 +1,4 @@
-package io.reprise.broker.model.vpn;
+package io.reprise.broker.model.spi;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -16,22 +16,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a client's publishes in order on an executor, where encoding, uploads and a full intake may block. */
-final class QueuedPublisher implements Publisher {
+public final class QueuedPublisher implements Publisher {
     private static final long MAX_QUEUED_BYTES = 256 * 1024;
     private static final int REQUEST_OVERHEAD_BYTES = 256;
 
-    private final MessageVpn vpn;
+    private final Function<WorkUnit, PendingOutcome> submit;
+    private final Consumer<Message> publishDirect;
     private final SerialWork work;
     private final List<Request> queue = new ArrayList<>();
     private final List<Runnable> roomCallbacks = new ArrayList<>();
     private long queuedBytes;
 
     private record Request(long sizeBytes, Supplier<PendingOutcome> action, CompletableFuture<PendingOutcome> started)
-            implements PendingOutcome {
+            implements PendingOutcomeSpi {
         @Override
         public CommitOutcome await() {
             return started.join().await();
@@ -48,8 +50,14 @@ final class QueuedPublisher implements Publisher {
         }
     }
 
-    QueuedPublisher(MessageVpn vpn, Executor executor) {
-        this.vpn = vpn;
+    public QueuedPublisher(VpnSpi vpn, Executor executor) {
+        this(vpn::submit, message -> vpn.live().publish(message), executor);
+    }
+
+    public QueuedPublisher(
+            Function<WorkUnit, PendingOutcome> submit, Consumer<Message> publishDirect, Executor executor) {
+        this.submit = submit;
+        this.publishDirect = publishDirect;
         this.work = new SerialWork(
                 executor,
                 () -> run(null),
@@ -58,13 +66,13 @@ final class QueuedPublisher implements Publisher {
 
     @Override
     public PendingOutcome submit(WorkUnit unit) {
-        return add(unit.publishes().stream().mapToLong(Message::sizeBytes).sum(), () -> vpn.submit(unit));
+        return add(unit.publishes().stream().mapToLong(Message::sizeBytes).sum(), () -> submit.apply(unit));
     }
 
     @Override
     public PendingOutcome publishDirect(Message message) {
         return add(message.sizeBytes(), () -> {
-            vpn.live().publish(message);
+            publishDirect.accept(message);
             return PendingOutcome.of(new CommitOutcome.Admitted(1));
         });
     }

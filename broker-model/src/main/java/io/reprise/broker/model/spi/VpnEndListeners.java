@@ -1,4 +1,4 @@
-package io.reprise.broker.model.vpn;
+package io.reprise.broker.model.spi;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 
 /**
  * Notifies connections, including idle ones, that their VPN is gone for good: the broker has stopped or the VPN was deleted. Obtained
- * from {@link Broker#shared}. Thread-safe.
+ * from {@link BrokerSpi#shared}. Thread-safe.
  */
 public final class VpnEndListeners {
     private final Map<Consumer<BrokerException>, String> vpnByListener = new ConcurrentHashMap<>();

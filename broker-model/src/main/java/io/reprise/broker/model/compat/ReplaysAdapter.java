@@ -1,4 +1,4 @@
-package io.reprise.broker.engine.replay;
+package io.reprise.broker.model.compat;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
@@ -12,8 +12,9 @@ import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
 import java.util.Map;
 
-/** Presents the Replay singleton as the {@link Replays} of one VPN, for {@code VpnAdministration}. */
-public record CallerReplays(Replay replay, Caller caller) implements Replays {
+/** Presents the Replay singleton as the replays of one VPN. */
+@Deprecated
+record ReplaysAdapter(Replay replay, Caller caller) implements Replays {
     @Override
     public ReplayRange start(EndpointKind kind, String endpointName, ReplayRequest request) {
         return replay.start(caller, kind, endpointName, request);

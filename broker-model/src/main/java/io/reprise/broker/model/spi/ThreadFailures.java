@@ -1,6 +1,7 @@
-package io.reprise.broker.model.vpn;
+package io.reprise.broker.model.spi;
 
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.vpn.HealthCheck;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ public final class ThreadFailures {
     private volatile @Nullable String lostWork;
 
     /** Returns a broker's instance. */
-    public static ThreadFailures of(Broker broker) {
+    public static ThreadFailures of(BrokerSpi broker) {
         return broker.shared(ThreadFailures.class, ThreadFailures::new);
     }
 

@@ -1,4 +1,4 @@
-package io.reprise.broker.model.vpn;
+package io.reprise.broker.model.spi;
 
 import io.reprise.broker.model.logging.SafeLogger;
 import java.util.List;

@@ -1,0 +1,76 @@
+package io.reprise.broker.model.spi;
+
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.CHANGE;
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.HANDLE;
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
+import static io.reprise.broker.model.forwarding.Forwarded.Kind.STATUS;
+
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.forwarding.Forwarded;
+import io.reprise.broker.model.live.SnapshotView;
+import io.reprise.broker.model.management.ClientView;
+import io.reprise.broker.model.management.FlowView;
+import io.reprise.broker.model.management.LogDamage;
+import io.reprise.broker.model.management.Transactions;
+import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.management.VpnStatistics;
+import io.reprise.broker.model.management.VpnTraffic;
+import io.reprise.broker.model.management.VpnView;
+import io.reprise.broker.model.object.VpnObjects;
+import io.reprise.broker.model.session.SessionRecords;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The administration of a VPN, apart from what the singletons offer. Thread-safe. The methods have the contracts of their namesakes in
+ * {@link VpnAdministration}.
+ */
+public interface AdministrationSpi {
+    @Forwarded(STATUS)
+    VpnView vpn();
+
+    @Forwarded(CHANGE)
+    VpnView changeVpn(VpnSettings settings, long expectedVersion);
+
+    @Forwarded(CHANGE)
+    LogDamage repairLog(boolean dryRun);
+
+    @Forwarded(HANDLE)
+    VpnObjects objects();
+
+    @Forwarded(HANDLE)
+    Transactions transactions();
+
+    @Forwarded(HANDLE)
+    VpnTraffic traffic();
+
+    @Forwarded(HANDLE)
+    SessionRecords sessionRecords();
+
+    @Forwarded(QUERY)
+    boolean isQueued(String queueName, long msgId, int replay);
+
+    @Forwarded(QUERY)
+    List<SnapshotView> snapshots(String afterSubject, int limit);
+
+    @Forwarded(QUERY)
+    Optional<SnapshotView> snapshot(String subject);
+
+    @Forwarded(QUERY)
+    List<FlowView> flows(EndpointKind kind, String name);
+
+    @Forwarded(STATUS)
+    List<ClientView> clients();
+
+    @Forwarded(QUERY)
+    ClientView client(String name);
+
+    @Forwarded(STATUS)
+    Map<ErrorCode, Long> rejections();
+
+    @Forwarded(STATUS)
+    VpnStatistics statistics();
+}

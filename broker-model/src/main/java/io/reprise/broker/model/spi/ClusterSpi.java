@@ -1,0 +1,28 @@
+package io.reprise.broker.model.spi;
+
+import io.reprise.broker.model.management.Cluster;
+import java.util.List;
+import java.util.Optional;
+
+/** Adds moving VPNs between nodes to the public view of the cluster. */
+public interface ClusterSpi extends Cluster {
+    /** Returns the means to move VPNs between nodes; empty on a single server. */
+    Optional<Handovers> handovers();
+
+    /** A change of a VPN's owner. The nodes are equal if nothing had to change. */
+    record Move(String vpnName, String fromNode, String toNode) {}
+
+    /** Moves VPNs as a clean stop of their owner does. Calls block until the new owner serves the VPN. */
+    interface Handovers {
+        /**
+         * Makes a node the owner of a VPN.
+         *
+         * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND} for an unknown VPN or node, or {@code NOT_ALLOWED} with
+         *     the reason why the node cannot take the VPN
+         */
+        Move handOver(String vpnName, String node);
+
+        /** Moves as few VPNs as needed for the numbers that the members own to differ by at most one. Stops at the first failure. */
+        List<Move> rebalance();
+    }
+}

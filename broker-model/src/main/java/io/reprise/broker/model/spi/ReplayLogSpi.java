@@ -1,0 +1,10 @@
+package io.reprise.broker.model.spi;
+
+import io.reprise.broker.model.replay.ReplayLog;
+import java.time.Instant;
+
+/** {@link ReplayLog} without default methods. The product implements this interface instead. */
+public interface ReplayLogSpi extends ReplayLog {
+    @Override
+    long count(Instant from, Instant to);
+}

@@ -1,0 +1,28 @@
+package io.reprise.broker.model.spi;
+
+import io.reprise.broker.model.delivery.DurableSubscription;
+import io.reprise.broker.model.delivery.TemporaryEndpoint;
+import io.reprise.broker.model.delivery.TemporaryRequest;
+import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.Routing;
+import java.util.Set;
+
+/** The internal view of the Routing singleton. Methods without a comment have the contracts of their namesakes in {@link Routing}. */
+public interface RoutingSpi {
+    String JNDI_NAME = Routing.JNDI_NAME + "!io.reprise.broker.model.spi.RoutingSpi";
+
+    /** Returns the plain object through which the caller publishes and settles messages. It outlives the singleton. */
+    VpnSpi open(Caller caller);
+
+    VpnEndpoints endpoints(Caller caller);
+
+    void subscribe(Caller caller, DurableSubscription subscription);
+
+    void unsubscribe(Caller caller, String endpointName);
+
+    TemporaryEndpoint createTemporary(Caller caller, TemporaryRequest request);
+
+    void setSubscriptions(Caller caller, String queueName, Set<TopicFilter> filters);
+}

@@ -1,0 +1,50 @@
+package io.reprise.broker.model.spi;
+
+import io.reprise.broker.model.consumer.RemoteConnection;
+import io.reprise.broker.model.consumer.Settler;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.live.LiveSubjects;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import javax.transaction.xa.Xid;
+
+/**
+ * A caller's connection to a VPN, for publishing and settling. Thread-safe. Methods without a comment have the contracts of their
+ * namesakes in {@link MessageVpn}.
+ */
+public interface VpnSpi extends Settler {
+    String name();
+
+    VpnSpi named(String clientName);
+
+    CommitOutcome commit(WorkUnit unit);
+
+    CommitOutcome prepare(Xid xid, WorkUnit unit);
+
+    CommitOutcome commitPrepared(Xid xid);
+
+    CommitOutcome rollbackPrepared(Xid xid);
+
+    CommitOutcome forgetHeuristic(Xid xid);
+
+    List<Xid> preparedBranches();
+
+    /** Throws at once during an outage, in which other calls would wait for {@code publishTimeout}. A failover is not an outage. */
+    void requireAvailable();
+
+    Message requirePublish(Message message);
+
+    void requirePermission(EndpointKind kind, String endpointName, Permission wanted);
+
+    Predicate<Message> selector(String selector);
+
+    RemoteConnection openRemoteConnection(Executor executor);
+
+    LiveSubjects live();
+}
