@@ -16,6 +16,7 @@ public interface SessionRecords {
     List<String> ids();
 
     /** A copy of a session's records by key; empty if there is no such session. */
+    @Forwarded(QUERY)
     Map<String, byte[]> of(String sessionId);
 
     /** Whether any other session has a record with this key. */
