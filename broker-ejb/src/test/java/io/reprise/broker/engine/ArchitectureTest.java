@@ -1,5 +1,9 @@
 package io.reprise.broker.engine;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.be;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -13,14 +17,17 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.reprise.broker.model.spi.ThreadPools;
 import jakarta.ejb.Singleton;
+import java.lang.reflect.Method;
 import java.time.Instant;
 import java.util.Date;
 import java.util.Timer;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.stream.Stream;
 
 /** STYLE 1–3 for the engine and the model: what decides is plain Java, and the directory listing is the architecture. */
 @AnalyzeClasses(
@@ -70,6 +77,19 @@ class ArchitectureTest {
                     "org.jspecify..",
                     "jakarta.persistence..",
                     "io.reprise.broker.model..");
+
+    @ArchTest
+    static final ArchTests usesTheSpi = ArchTests.in(SpiRules.class);
+
+    @ArchTest
+    static final ArchRule theSpiNeitherDeclaresNorInheritsDefaultMethods = noClasses()
+            .that()
+            .resideInAPackage("io.reprise.broker.model.spi..")
+            .and()
+            .areInterfaces()
+            .should(be(describe(
+                    "an interface with a default method",
+                    type -> Stream.of(type.reflect().getMethods()).anyMatch(Method::isDefault))));
 
     @ArchTest
     static final ArchRule jsonIsReadForAllInOnePlace = classes()
@@ -185,8 +205,11 @@ class ArchitectureTest {
             slices().matching("io.reprise.broker.engine.(*)..").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule theModelsPackagesHaveNoCycles =
-            slices().matching("io.reprise.broker.model.(*)..").should().beFreeOfCycles();
+    static final ArchRule theModelsPackagesHaveNoCycles = slices().matching("io.reprise.broker.model.(*)..")
+            .should()
+            .beFreeOfCycles()
+            // Static and default methods of released interfaces are implemented by adapters.
+            .ignoreDependency(alwaysTrue(), resideInAPackage(SpiRules.COMPAT));
 
     @ArchTest
     static final ArchRule threadsAreGivenNeverMade = noClasses()

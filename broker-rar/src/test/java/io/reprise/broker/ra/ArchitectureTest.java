@@ -13,8 +13,9 @@ import com.tngtech.archunit.core.domain.properties.HasOwner;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
-import io.reprise.broker.engine.SingletonRules;
+import io.reprise.broker.engine.SpiRules;
 import java.time.Instant;
 import java.util.Date;
 import java.util.Timer;
@@ -25,7 +26,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 @AnalyzeClasses(packages = "io.reprise.broker.ra", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
     @ArchTest
-    static final ArchRule usesTheSingletons = SingletonRules.NO_BYPASS;
+    static final ArchTests usesTheSpi = ArchTests.in(SpiRules.class);
 
     @ArchTest
     static final ArchRule seesTheSeamOnly = classes()

@@ -10,8 +10,9 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
-import io.reprise.broker.engine.SingletonRules;
+import io.reprise.broker.engine.SpiRules;
 import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 @AnalyzeClasses(packages = "io.reprise.broker.web", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
     @ArchTest
-    static final ArchRule usesTheSingletons = SingletonRules.NO_BYPASS;
+    static final ArchTests usesTheSpi = ArchTests.in(SpiRules.class);
 
     @ArchTest
     static final ArchRule seesTheSeamOnly = classes()

@@ -54,6 +54,13 @@ class ReleasedApiTest {
                 .noneMatch(line -> released.contains(line.substring(0, line.indexOf(' ')) + " extensible"));
     }
 
+    @Test
+    void noPublicTypeExposesTheSpiOrAnAdapter() {
+        assertThat(JavaApi.describe())
+                .isNotEmpty()
+                .noneMatch(line -> line.contains(".model.spi.") || line.contains(".model.compat."));
+    }
+
     private List<String> missing(Baseline baseline, Set<String> current) throws IOException {
         List<String> released = baseline.lines(release);
         assertThat(released).isNotEmpty();
