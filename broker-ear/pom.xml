@@ -12,7 +12,7 @@
   <artifactId>broker-ear</artifactId>
   <packaging>ear</packaging>
   <name>Reprise :: broker-ear</name>
-  <description>The distribution: the EAR, the server scripts and the command line client.</description>
+  <description>The distribution: the EAR, and a zip of the server scripts and the command line.</description>
 
   <dependencies>
     <dependency>
@@ -37,27 +37,10 @@
       <version>${project.version}</version>
       <type>war</type>
     </dependency>
-    <!-- For reprise-cli.jar; the scope keeps them out of the EAR -->
+    <!-- For reprise-server.zip; the scope keeps it out of the EAR -->
     <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <version>${version.picocli}</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.eclipse.parsson</groupId>
-      <artifactId>parsson</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.httpcomponents.client5</groupId>
-      <artifactId>httpclient5</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-nop</artifactId>
-      <version>${version.slf4j}</version>
+      <groupId>io.reprise.broker</groupId>
+      <artifactId>reprise-cli</artifactId>
       <scope>provided</scope>
     </dependency>
   </dependencies>
@@ -65,16 +48,6 @@
   <build>
     <finalName>broker-ear</finalName>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>cli</id>
-            <goals><goal>compile</goal></goals>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-ear-plugin</artifactId>
@@ -136,37 +109,12 @@
                 <offline script="reprise-bearer-undo.cli"/>
                 <offline script="reprise-cluster.cli"/>
                 <offline script="reprise-cluster-undo.cli"/>
-                <macrodef name="library">
-                  <attribute name="group"/>
-                  <attribute name="name"/>
-                  <sequential>
-                    <unzip src="${@{group}:@{name}:jar}" dest="${project.build.directory}/cli-libraries">
-                      <patternset excludes="META-INF/MANIFEST.MF META-INF/DEPENDENCIES **/module-info.class"/>
-                      <firstmatchmapper>
-                        <regexpmapper from="^META-INF/((LICENSE|NOTICE).*)" to="META-INF/licenses/@{name}/\1"/>
-                        <identitymapper/>
-                      </firstmatchmapper>
-                    </unzip>
-                  </sequential>
-                </macrodef>
-                <library group="info.picocli" name="picocli"/>
-                <library group="org.eclipse.parsson" name="parsson"/>
-                <library group="jakarta.json" name="jakarta.json-api"/>
-                <library group="org.apache.httpcomponents.client5" name="httpclient5"/>
-                <library group="org.apache.httpcomponents.core5" name="httpcore5"/>
-                <library group="org.apache.httpcomponents.core5" name="httpcore5-h2"/>
-                <library group="org.slf4j" name="slf4j-api"/>
-                <library group="org.slf4j" name="slf4j-nop"/>
-                <jar destfile="${project.build.directory}/server/reprise-cli.jar">
-                  <manifest><attribute name="Main-Class" value="io.reprise.broker.cli.Reprise"/></manifest>
-                  <fileset dir="${project.build.outputDirectory}"/>
-                  <fileset dir="${project.build.directory}/cli-libraries"/>
-                </jar>
-                <copy file="src/main/bin/reprise" todir="${project.build.directory}/server"/>
+                <copy file="${io.reprise.broker:reprise-cli:jar}" tofile="${project.build.directory}/server/reprise-cli.jar"/>
+                <copy file="cli/src/main/bin/reprise" todir="${project.build.directory}/server"/>
                 <chmod file="${project.build.directory}/server/reprise" perm="755"/>
                 <zip destfile="${project.build.directory}/reprise-server.zip">
                   <fileset dir="${project.build.directory}/server" excludes="reprise"/>
-                  <zipfileset file="src/main/bin/reprise" filemode="755"/>
+                  <zipfileset file="cli/src/main/bin/reprise" filemode="755"/>
                 </zip>
               </target>
             </configuration>

@@ -3,7 +3,7 @@ import { expect } from "@playwright/test";
 import { createQueue, depth, monitor, publish, put, retain, ROOT } from "./broker.js";
 
 const FILE = new URL(
-  "../../../../it-tests/src/main/resources/io/reprise/broker/it/demo/earthquakes.jsonl",
+  "../../../../it-tests/launcher/src/main/resources/io/reprise/broker/it/demo/earthquakes.jsonl",
   import.meta.url,
 );
 

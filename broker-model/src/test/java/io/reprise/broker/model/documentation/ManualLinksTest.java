@@ -22,6 +22,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 @NullMarked
 class ManualLinksTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final List<String> MODULES = List.of(
+            "broker-model",
+            "broker-ejb",
+            "broker-rar",
+            "broker-web",
+            "broker-ear/cli",
+            "it-tests",
+            "it-tests/database",
+            "it-tests/embedded",
+            "it-tests/kit",
+            "it-tests/launcher");
 
     @Test
     void everyLinkLeadsToAnExistingFileAndHeading() throws IOException {
@@ -78,7 +89,7 @@ class ManualLinksTest {
 
     private static Set<String> cited(Pattern citation) throws IOException {
         Set<String> numbers = new TreeSet<>();
-        for (String module : List.of("broker-model", "broker-ejb", "broker-rar", "broker-web", "it-tests")) {
+        for (String module : MODULES) {
             for (Path source : files(ROOT.resolve(module).resolve("src"), Integer.MAX_VALUE, ".java")) {
                 citation.matcher(Files.readString(source)).results().forEach(match -> numbers.add(match.group(1)));
             }
