@@ -348,11 +348,30 @@
       </properties>
       <build>
         <plugins>
-          <!-- Builds the example projects against artefacts installed in a repository under target -->
+          <!-- Builds the example projects, with the current and the released coordinates, against a repository under target -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-invoker-plugin</artifactId>
             <version>3.10.1</version>
+            <configuration>
+              <localRepositoryPath>${project.build.directory}/examples-repository</localRepositoryPath>
+              <settingsFile>examples/settings.xml</settingsFile>
+              <mergeUserSettings>true</mergeUserSettings>
+              <preBuildHookScript>free-ports</preBuildHookScript>
+              <mavenOpts>${test.jit.args}</mavenOpts>
+              <timeoutInSeconds>600</timeoutInSeconds>
+              <streamLogsOnFailures>true</streamLogsOnFailures>
+              <goals>
+                <goal>verify</goal>
+              </goals>
+              <properties>
+                <reprise.version>${project.version}</reprise.version>
+                <wildfly.version>${version.wildfly}</wildfly.version>
+                <examples>${project.basedir}/examples</examples>
+                <argLine>${test.jit.args}</argLine>
+                <aether.offline.protocols>file</aether.offline.protocols>
+              </properties>
+            </configuration>
             <executions>
               <execution>
                 <id>examples</id>
@@ -364,22 +383,16 @@
                 <configuration>
                   <projectsDirectory>examples</projectsDirectory>
                   <cloneProjectsTo>${project.build.directory}/examples</cloneProjectsTo>
-                  <localRepositoryPath>${project.build.directory}/examples-repository</localRepositoryPath>
-                  <settingsFile>examples/settings.xml</settingsFile>
-                  <mergeUserSettings>true</mergeUserSettings>
-                  <preBuildHookScript>free-ports</preBuildHookScript>
-                  <mavenOpts>${test.jit.args}</mavenOpts>
-                  <timeoutInSeconds>600</timeoutInSeconds>
-                  <streamLogsOnFailures>true</streamLogsOnFailures>
-                  <goals>
-                    <goal>verify</goal>
-                  </goals>
-                  <properties>
-                    <reprise.version>${project.version}</reprise.version>
-                    <wildfly.version>${version.wildfly}</wildfly.version>
-                    <argLine>${test.jit.args}</argLine>
-                    <aether.offline.protocols>file</aether.offline.protocols>
-                  </properties>
+                </configuration>
+              </execution>
+              <execution>
+                <id>released-coordinates</id>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <projectsDirectory>src/test/release</projectsDirectory>
+                  <cloneProjectsTo>${project.build.directory}/released</cloneProjectsTo>
                 </configuration>
               </execution>
             </executions>

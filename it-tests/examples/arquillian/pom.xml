@@ -23,7 +23,7 @@
     <!-- The kit: the broker EAR, MariaDB, and Arquillian for JUnit 5 and a managed WildFly -->
     <dependency>
       <groupId>io.reprise.broker</groupId>
-      <artifactId>it-tests</artifactId>
+      <artifactId>reprise-test</artifactId>
       <version>${reprise.version}</version>
       <scope>test</scope>
     </dependency>
