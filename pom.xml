@@ -103,7 +103,9 @@
     <test.jit.args>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:-PrintWarnings -XX:+UseTransparentHugePages</test.jit.args>
     <test.jvm.args>-Xms1g -Xmx1g ${test.jit.args}</test.jvm.args>
     <!-- The JUnit tag expression that selects the stage; see CONTRIBUTING.md -->
-    <test.tags>!system &amp; !campaign &amp; !bench</test.tags>
+    <test.tags>${test.tags.default}</test.tags>
+    <test.tags.default>!system &amp; !campaign &amp; !bench</test.tags.default>
+    <test.tags.system>system &amp; !campaign</test.tags.system>
     <test.forks>2</test.forks>
     <test.timeout>5m</test.timeout>
     <!-- A number, or "random" -->
@@ -682,8 +684,15 @@
       <!-- The second stage: suites that kill processes, install the broker or run the launcher -->
       <id>system</id>
       <properties>
-        <test.tags>system &amp; !campaign</test.tags>
+        <test.tags>${test.tags.system}</test.tags>
         <test.timeout>10m</test.timeout>
+      </properties>
+    </profile>
+    <profile>
+      <!-- -Psystem,ci runs both stages in one build. It must follow "system", whose tags it replaces. -->
+      <id>ci</id>
+      <properties>
+        <test.tags>(${test.tags.default}) | (${test.tags.system})</test.tags>
       </properties>
     </profile>
     <profile>

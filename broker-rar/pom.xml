@@ -205,7 +205,7 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
-                  <groups>!system &amp; !campaign &amp; !bench</groups>
+                  <groups>${test.tags.default}</groups>
                   <reportNameSuffix>linked</reportNameSuffix>
                   <systemPropertyVariables>
                     <reprise.test.linked>true</reprise.test.linked>

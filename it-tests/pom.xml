@@ -401,6 +401,36 @@
       </build>
     </profile>
     <profile>
+      <!-- The stages stay separate here, because the default suites share one server; see it.forks -->
+      <id>ci</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>suites</id>
+                <configuration>
+                  <groups>${test.tags.default}</groups>
+                  <forkCount>1</forkCount>
+                </configuration>
+              </execution>
+              <execution>
+                <id>system-suites</id>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <groups>${test.tags.system}</groups>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <id>no-examples-with-selected-suites</id>
       <activation>
         <property>
