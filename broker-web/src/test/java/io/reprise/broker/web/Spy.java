@@ -1,7 +1,5 @@
 package io.reprise.broker.web;
 
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveSubjects;
@@ -14,6 +12,8 @@ import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.vpn.Replay;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -34,8 +34,8 @@ public final class Spy {
     private static final Set<Class<?>> DECORATED = Set.of(
             VpnSpi.class,
             AdministrationSpi.class,
-            Flow.class,
-            DeliverySession.class,
+            ConsumerFlow.class,
+            ConsumerSession.class,
             LiveSubjects.class,
             LiveSubscription.class,
             EndpointMessages.class,

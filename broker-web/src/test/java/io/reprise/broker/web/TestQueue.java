@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.management.MessageView;
@@ -15,6 +14,8 @@ import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +34,9 @@ public final class TestQueue {
         this.engine = engine;
         this.name = name;
         create();
-        engine.spy().intercept(DeliverySession.class, "whenAvailable", call -> {
+        engine.spy().intercept(ConsumerSession.class, "whenAvailable", call -> {
             waiting.add(call.target());
-            ((DeliverySession) call.target()).whenAvailable(() -> {
+            ((ConsumerSession) call.target()).whenAvailable(() -> {
                 waiting.remove(call.target());
                 call.argument(Runnable.class).run();
             });
@@ -95,7 +96,7 @@ public final class TestQueue {
         Set<Object> closed = new HashSet<>();
         return engine.spy()
                 .calls()
-                .filter(call -> call.target() instanceof VpnSpi || call.target() instanceof DeliverySession)
+                .filter(call -> call.target() instanceof VpnSpi || call.target() instanceof ConsumerSession)
                 .filter(Call::hasReturned)
                 .filter(call -> !call.name().equals("close") || closed.add(call.target()))
                 .flatMap(TestQueue::eventsOf)
@@ -106,10 +107,10 @@ public final class TestQueue {
         return switch (call.name()) {
             case "commit" -> accepted(call, call.result(CommitOutcome.class));
             case "submit" -> accepted(call, call.result(PendingOutcome.class).await());
-            case "release", "fail" ->
-                Stream.of("failed " + call.argument(Delivery.class).msgId());
-            case "giveBack" ->
-                Stream.of("returned " + call.argument(Delivery.class).msgId());
+            case "fail" -> Stream.of("failed " + call.argument(Delivery.class).msgId());
+            case "apply" ->
+                Stream.of((call.argument(DeliveryAction.class) == DeliveryAction.FAIL ? "failed " : "returned ")
+                        + call.argument(Delivery.class).msgId());
             case "reject" ->
                 Stream.of("rejected " + call.argument(Delivery.class).msgId());
             case "close" -> Stream.of("closed");

@@ -7,12 +7,12 @@ import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.EndpointFigures;
 import io.reprise.broker.engine.traffic.Traffic;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.FlowView;
 import io.reprise.broker.model.management.Statistic;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -85,7 +85,7 @@ public final class EndpointDispatch {
     // ---- flows ----
 
     /** Binds a consumer; see {@link io.reprise.broker.model.vpn.MessageVpn#bind}. */
-    public Flow bind(EngineFlow flow) {
+    public ConsumerFlow bind(EngineFlow flow) {
 
         synchronized (monitor) {
             refuseSelector(flow);

@@ -1,68 +1,41 @@
 package io.reprise.broker.engine.deliver;
 
-import io.reprise.broker.model.consumer.DeliveryHandler;
-import io.reprise.broker.model.consumer.RemoteConnection;
-import io.reprise.broker.model.consumer.RemoteReceiver;
-import io.reprise.broker.model.consumer.Settler;
-import io.reprise.broker.model.delivery.Flow;
-import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.consumer.ConnectionEnd;
+import io.reprise.broker.model.spi.consumer.ConsumerConnection;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Executor;
 
 /** The links of one remote connection. Its monitor guards them; it is taken before a {@link DispatchMonitor}, and never held across I/O. */
-public final class EngineConnection implements RemoteConnection {
-    private final Settler vpn;
-    private final Executor executor;
+public final class EngineConnection implements ConsumerConnection {
+
     private final ProbeGate gate = new ProbeGate(this);
-    private final List<LinkReceiver> receivers = new ArrayList<>();
+    private final List<RemoteLink> links = new ArrayList<>();
     private final Set<EngineDelivery> enlisted = new LinkedHashSet<>();
-    private boolean closed;
-
-    public EngineConnection(Settler vpn, Executor executor) {
-        this.vpn = vpn;
-        this.executor = executor;
-    }
 
     @Override
-    public synchronized RemoteReceiver attach(Flow flow, DeliveryHandler handler) {
-        if (closed) {
-            throw new BrokerException(ErrorCode.NOT_ALLOWED, "Cannot attach a consumer to a closed connection");
+    public synchronized ConsumerSession openSession(ConsumerFlow flow) {
+        ConsumerSession session = flow.openSession();
+        if (!(session instanceof EngineSession own)) {
+            return session;
         }
-        LinkReceiver receiver = new LinkReceiver(this, gate, vpn, flow, executor, handler);
-        receivers.add(receiver);
-        return receiver;
-    }
-
-    /** An unfinished transaction shows which messages the consumer was working on, so no other is blamed. */
-    @Override
-    public synchronized void lost() {
-        end(enlisted.isEmpty());
+        RemoteLink link = new RemoteLink(this, gate, own);
+        links.add(link);
+        return link;
     }
 
     @Override
-    public synchronized void abort() {
-        end(false);
-    }
-
-    private void end(boolean blame) {
-        failEnlisted();
-        receivers.forEach(receiver -> receiver.onLink(link -> link.doubtOpen(blame)));
-        close();
-    }
-
-    @Override
-    public synchronized void close() {
-        closed = true;
-        failEnlisted();
-        List.copyOf(receivers).forEach(LinkReceiver::close);
-    }
-
-    private void failEnlisted() {
-        List.copyOf(enlisted).forEach(EngineDelivery::release);
+    public synchronized void end(ConnectionEnd how) {
+        // An unfinished transaction shows which messages the consumer was working on, so no other is blamed.
+        boolean blame = how == ConnectionEnd.LOST && enlisted.isEmpty();
+        List.copyOf(enlisted).forEach(EngineDelivery::fail);
+        if (how != ConnectionEnd.CLOSED) {
+            links.forEach(link -> link.doubtOpen(blame));
+        }
+        List.copyOf(links).forEach(RemoteLink::close);
     }
 
     /** The deliveries accepted in unfinished transactions. */
@@ -70,7 +43,7 @@ public final class EngineConnection implements RemoteConnection {
         return enlisted;
     }
 
-    synchronized void forget(LinkReceiver receiver) {
-        receivers.remove(receiver);
+    synchronized void forget(RemoteLink link) {
+        links.remove(link);
     }
 }

@@ -29,26 +29,26 @@ public final class EngineDelivery implements Delivery {
         PRESENTED,
         /** In a unit handed over, outcome open. */
         SETTLING,
-        /** In a unit handed over, to be released if that is rejected. */
-        SETTLING_ELSE_RELEASE,
+        /** In a unit handed over, to fail if that is rejected. */
+        SETTLING_ELSE_FAIL,
         /** Its attempt failed; on its way to be counted and offered again. */
-        RELEASING,
-        /** Acknowledged, released, given back, or taken away: nothing more can be done with it. */
+        FAILING,
+        /** Acknowledged, failed, released, or taken away: nothing more can be done with it. */
         SETTLED;
 
         /** Where it may go from here. */
         public Set<Settlement> next() {
             return switch (this) {
-                case PRESENTED -> EnumSet.of(SETTLING, RELEASING, SETTLED);
-                case SETTLING -> EnumSet.of(PRESENTED, SETTLING_ELSE_RELEASE, SETTLED);
-                case SETTLING_ELSE_RELEASE -> EnumSet.of(RELEASING, SETTLED);
-                case RELEASING -> EnumSet.of(SETTLED);
+                case PRESENTED -> EnumSet.of(SETTLING, FAILING, SETTLED);
+                case SETTLING -> EnumSet.of(PRESENTED, SETTLING_ELSE_FAIL, SETTLED);
+                case SETTLING_ELSE_FAIL -> EnumSet.of(FAILING, SETTLED);
+                case FAILING -> EnumSet.of(SETTLED);
                 case SETTLED -> EnumSet.noneOf(Settlement.class);
             };
         }
     }
 
-    private static final Set<Settlement> UNRELEASED = EnumSet.of(Settlement.PRESENTED, Settlement.SETTLING);
+    private static final Set<Settlement> NOT_RETURNED = EnumSet.of(Settlement.PRESENTED, Settlement.SETTLING);
 
     private final EngineSession session;
     private final long token;
@@ -80,7 +80,7 @@ public final class EngineDelivery implements Delivery {
     private volatile boolean marked;
     /** Its consumer wants no further attempt at it. */
     private volatile boolean rejected;
-    /** It was released or given back. Set before the settlement moves, so that the loser of that race sees it. */
+    /** It was failed or released. Set before the settlement moves, so that the loser of that race sees it. */
     private volatile boolean returned;
 
     private final AtomicReference<Settlement> settlement = new AtomicReference<>(Settlement.PRESENTED);
@@ -219,11 +219,6 @@ public final class EngineDelivery implements Delivery {
         return outlook.suspect() || outlook.strikes().isPresent();
     }
 
-    /** Its consumer's node is gone. Further attempts are recorded before they start, as after a crash [LOG.md L24]. */
-    public void markSuspect() {
-        session.dispatch().remoteReturns().suspect(this);
-    }
-
     BatchRole batchRole() {
         return batchRole;
     }
@@ -233,7 +228,7 @@ public final class EngineDelivery implements Delivery {
     }
 
     /** Presents it as the next message of a batch; false if it must not be presented. */
-    public boolean joinBatch(EngineDelivery previous) {
+    boolean joinBatch(EngineDelivery previous) {
         batchRole = BatchRole.MEMBER;
         boolean joined = session.dispatch().handOver().present(this);
         if (joined) {
@@ -373,13 +368,13 @@ public final class EngineDelivery implements Delivery {
         return session;
     }
 
-    /** Whether it was released or given back, so that its message may have been delivered again. */
+    /** Whether it was failed or released, so that its message may have been delivered again. */
     public boolean wasReturned() {
         return returned;
     }
 
-    /** Begins to give it back; false if it is being settled already. */
-    boolean beginGivingBack() {
+    /** Begins to release it; false if it is being settled already. */
+    boolean beginReleasing() {
         returned = true;
         return beginSettling();
     }
@@ -393,11 +388,18 @@ public final class EngineDelivery implements Delivery {
      * The attempt failed: it is to be counted, and offered again; uncounted if nobody has seen it. With a unit still open that must wait: it is void if the unit
      * is stored. The second of two does nothing.
      */
-    public PendingOutcome release() {
+    public PendingOutcome fail() {
         return end(false);
     }
 
-    /** As {@link #release}, and there is to be no further attempt. */
+    /** Returns the message without counting an attempt, unless it is already being settled. */
+    void release() {
+        if (beginReleasing()) {
+            session.dispatch().handOver().release(this);
+        }
+    }
+
+    /** As {@link #fail}, and there is to be no further attempt. */
     public PendingOutcome reject() {
         return end(true);
     }
@@ -405,15 +407,15 @@ public final class EngineDelivery implements Delivery {
     private PendingOutcome end(boolean forGood) {
         returned = true;
         if (!presented && !wasSent()) {
-            session.giveBack(this);
-        } else if (move(Settlement.PRESENTED, Settlement.RELEASING)) {
+            release();
+        } else if (move(Settlement.PRESENTED, Settlement.FAILING)) {
             rejected = forGood;
             session.returning(this);
             reportOutcome();
             return session.count(this);
-        } else if (move(Settlement.SETTLING, Settlement.SETTLING_ELSE_RELEASE)) {
+        } else if (move(Settlement.SETTLING, Settlement.SETTLING_ELSE_FAIL)) {
             session.returning(this);
-        } else if (UNRELEASED.contains(settlement())) {
+        } else if (NOT_RETURNED.contains(settlement())) {
             // Its unit was rejected between the two moves above.
             return end(forGood);
         }
@@ -430,8 +432,8 @@ public final class EngineDelivery implements Delivery {
     public void settlingFailed() {
         if (move(Settlement.SETTLING, Settlement.PRESENTED)) {
             session.presentedAgain(this);
-        } else if (move(Settlement.SETTLING_ELSE_RELEASE, Settlement.RELEASING)) {
-            // The releasing thread may not have marked it yet, and a count returns only a message that is marked as
+        } else if (move(Settlement.SETTLING_ELSE_FAIL, Settlement.FAILING)) {
+            // The failing thread may not have marked it yet, and a count returns only a message that is marked as
             // failed.
             session.returning(this);
             session.countSoon(this);
@@ -443,8 +445,8 @@ public final class EngineDelivery implements Delivery {
      *
      * @param counts whether the attempt counts
      */
-    public void releasingFailed(boolean counts) {
-        session.notReleased(this, counts);
+    public void returnNotStored(boolean counts) {
+        session.returnUnstored(this, counts);
     }
 
     /** Settled for good; whether this call did it. */

@@ -5,13 +5,13 @@ import io.reprise.broker.engine.client.ClientTally;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.FlowView;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * A consumer bound to an endpoint. Thread-safe: what it holds in flight is guarded by its {@link DispatchMonitor}, its end
  * by volatile fields.
  */
-public abstract class EngineFlow implements Flow, Revocable {
+public abstract class EngineFlow implements ConsumerFlow, Revocable {
     private final EndpointDispatch dispatch;
     private final BindRequest request;
     private final ClientTally client;
@@ -52,12 +52,13 @@ public abstract class EngineFlow implements Flow, Revocable {
     }
 
     @Override
-    public DeliverySession openSession() {
+    public ConsumerSession openSession() {
         if (closed) {
             throw new BrokerException(
                     ErrorCode.NOT_ALLOWED,
                     "flow of '" + request.clientName() + "' on "
-                            + dispatch.config().label() + " is closed: " + endReason());
+                            + dispatch.config().label() + " is closed: "
+                            + end.map(FlowEnd::reason).orElse(""));
         }
         EngineSession session = new EngineSession(dispatch, this);
         sessions.add(session);
@@ -67,11 +68,6 @@ public abstract class EngineFlow implements Flow, Revocable {
     @Override
     public boolean isActive() {
         return !closed && dispatch.isActive(this);
-    }
-
-    @Override
-    public String endReason() {
-        return end.map(FlowEnd::reason).orElse("");
     }
 
     @Override

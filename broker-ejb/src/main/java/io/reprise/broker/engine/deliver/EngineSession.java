@@ -7,7 +7,6 @@ import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.Message;
@@ -15,6 +14,8 @@ import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
@@ -22,17 +23,15 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One line of delivery. One thread receives; signals, settlements and the end come from any. Its state is in volatile fields;
  * what it holds in flight is guarded by the {@link DispatchMonitor}.
  */
-final class EngineSession implements DeliverySession {
+final class EngineSession implements ConsumerSession {
     private static final System.Logger LOG = SafeLogger.of(EngineSession.class);
     private static final long NOTHING = -1;
-    private static final BooleanSupplier NO_TIME_OUT = () -> false;
 
     private final EndpointDispatch dispatch;
     private final HandOver handOver;
@@ -76,23 +75,14 @@ final class EngineSession implements DeliverySession {
     }
 
     @Override
-    public @Nullable Delivery receive(Duration timeout) {
-        return await(timeout, this::receiveNow);
-    }
-
-    @Override
     public @Nullable Delivery take(Duration timeout) {
-        return await(timeout, this::takeNow);
-    }
-
-    private @Nullable Delivery await(Duration timeout, Function<BooleanSupplier, @Nullable Delivery> now) {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         BooleanSupplier timedOut = timeout.isZero() || (flow.scan() == null && !isPartitioned())
                 ? NO_TIME_OUT
                 : () -> System.nanoTime() - deadlineNanos >= 0
                         || Thread.currentThread().isInterrupted();
         while (true) {
-            Delivery delivery = now.apply(timedOut);
+            Delivery delivery = takeNow(timedOut);
             if (delivery != null || isOver()) {
                 return delivery;
             }
@@ -122,34 +112,8 @@ final class EngineSession implements DeliverySession {
     }
 
     @Override
-    public @Nullable Delivery receiveNow() {
-        return receiveNow(NO_TIME_OUT);
-    }
-
-    private @Nullable Delivery receiveNow(BooleanSupplier timedOut) {
-        while (true) {
-            Delivery taken = takeNow(timedOut);
-            if (taken == null || presentOrGiveBack(taken)) {
-                return taken;
-            }
-        }
-    }
-
-    private boolean presentOrGiveBack(Delivery taken) {
-        boolean presented = false;
-        try {
-            presented = present(taken);
-            return presented;
-        } finally {
-            if (!presented) {
-                giveBack(taken);
-            }
-        }
-    }
-
-    @Override
-    public @Nullable EngineDelivery takeNow() {
-        return takeNow(NO_TIME_OUT);
+    public boolean takeAhead() {
+        return false;
     }
 
     @Override
@@ -201,14 +165,18 @@ final class EngineSession implements DeliverySession {
         EngineDelivery last = find(previous.token());
         // The transaction is open, so a selector looks only at the next few messages.
         EngineDelivery next = last != null && last.batchRole().isShareable() ? takeNow(() -> true) : null;
-        if (last == null || next == null) {
-            return null;
-        }
-        if (!next.mustRunAlone() && next.joinBatch(last)) {
+        if (next == null || joinBatch(next, previous)) {
             return next;
         }
-        giveBack(next);
+        next.release();
         return null;
+    }
+
+    @Override
+    public boolean joinBatch(Delivery taken, Delivery previous) {
+        EngineDelivery next = find(taken.token());
+        EngineDelivery last = find(previous.token());
+        return next != null && last != null && !next.mustRunAlone() && next.joinBatch(last);
     }
 
     private boolean isPartitioned() {
@@ -231,7 +199,7 @@ final class EngineSession implements DeliverySession {
             return delivery;
         } finally {
             if (!done) {
-                handOver.giveBack(this, msgId);
+                handOver.release(this, msgId);
             }
         }
     }
@@ -392,10 +360,18 @@ final class EngineSession implements DeliverySession {
     }
 
     @Override
-    public void release(Delivery delivery) {
+    public void apply(Delivery delivery, DeliveryAction action) {
         EngineDelivery own = context().tokens().find(delivery.token());
-        if (own != null) {
-            own.release();
+        if (own == null) {
+            return;
+        }
+        switch (action) {
+            case RELEASE -> own.release();
+            case FAIL -> own.fail();
+            case RELEASE_WITH_BACKOFF -> dispatch.remoteReturns().releaseWithBackoff(own);
+            case WITHHOLD -> dispatch.remoteReturns().withhold(own);
+            case SUSPECT -> dispatch.remoteReturns().suspect(own);
+            case ENLIST, EXEMPT -> throw new IllegalArgumentException(action + " needs a remote session");
         }
     }
 
@@ -414,7 +390,7 @@ final class EngineSession implements DeliverySession {
     }
 
     PendingOutcome count(EngineDelivery delivery) {
-        return dispatch.context().sink().release(delivery);
+        return dispatch.context().sink().fail(delivery);
     }
 
     /** The same from the committer's thread, which never puts anything into its own intake [LOG.md L5]. */
@@ -423,7 +399,7 @@ final class EngineSession implements DeliverySession {
             dispatch.context().wakeUps().execute(() -> count(delivery));
         } catch (RejectedExecutionException e) {
             LOG.log(System.Logger.Level.WARNING, "the server is stopping; not counted: " + delivery, e);
-            notReleased(delivery, true);
+            returnUnstored(delivery, true);
         }
     }
 
@@ -432,29 +408,21 @@ final class EngineSession implements DeliverySession {
         if (!delivery.wasSent()) {
             dispatch.context().sink().presented(delivery);
         } else if (closed) {
-            execute(delivery::release);
+            execute(delivery::fail);
         }
     }
 
-    void notReleased(EngineDelivery delivery, boolean counts) {
+    void returnUnstored(EngineDelivery delivery, boolean counts) {
         if (counts) {
             dispatch.feed().returned(delivery);
         } else {
-            handOver.giveBackUnseen(delivery);
-        }
-    }
-
-    @Override
-    public void giveBack(Delivery delivery) {
-        EngineDelivery own = context().tokens().find(delivery.token());
-        if (own != null && own.beginGivingBack()) {
-            handOver.giveBack(own);
+            handOver.releaseUnmarked(delivery);
         }
     }
 
     @Override
     public void close() {
-        close(this::release);
+        close(EngineDelivery::fail);
     }
 
     /** Closes the session and passes its unsettled deliveries to {@code returning}. */

@@ -213,7 +213,7 @@ final class HandOver {
             }
         }
         if (!taken) {
-            giveBack(session, delivery.msgId());
+            release(session, delivery.msgId());
         }
         if (moves) {
             monitor.context().sink().announce(new Announcement(delivery.ref(), 0, priority));
@@ -275,17 +275,17 @@ final class HandOver {
     // ---- back ----
 
     /** A delivery that nobody has seen goes back to its place uncounted; its mark, if there is one, is taken back first. */
-    void giveBack(EngineDelivery delivery) {
+    void release(EngineDelivery delivery) {
         if (delivery.isMarked()) {
             returning(delivery, DeliveryFact.RETURNING);
-            monitor.context().sink().takeBack(delivery);
+            monitor.context().sink().release(delivery);
         } else {
-            giveBackUnseen(delivery);
+            releaseUnmarked(delivery);
         }
     }
 
     /** A delivery's message goes back to its place uncounted, if it still is there and its session's. */
-    void giveBackUnseen(EngineDelivery delivery) {
+    void releaseUnmarked(EngineDelivery delivery) {
         monitor.change(() -> {
             if (monitor.places().claims().isOf(delivery)) {
                 monitor.places().giveBack(delivery.session(), delivery.msgId());
@@ -294,7 +294,7 @@ final class HandOver {
     }
 
     /** A message goes back to its place uncounted, if it still is this session's. */
-    void giveBack(EngineSession session, long msgId) {
+    void release(EngineSession session, long msgId) {
         monitor.change(() -> monitor.places().giveBack(session, msgId));
     }
 

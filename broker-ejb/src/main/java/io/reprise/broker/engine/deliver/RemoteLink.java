@@ -1,26 +1,27 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.RemoteSession;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A session of a remote connection: it sends only what the {@link ProbeGate} admits, and tracks the open deliveries. Guarded by the
  * {@link EngineConnection}, which is not held while a message is read.
  */
-final class RemoteLink implements DeliverySession {
+final class RemoteLink implements RemoteSession {
     private final EngineConnection connection;
     private final ProbeGate gate;
     private final EngineSession session;
     private final RemoteReturns returns;
     private final Set<EngineDelivery> open = new LinkedHashSet<>();
     private @Nullable Runnable wakeUp;
+    private volatile boolean draining;
     private volatile boolean drainsEmpty;
 
     RemoteLink(EngineConnection connection, ProbeGate gate, EngineSession session) {
@@ -32,13 +33,34 @@ final class RemoteLink implements DeliverySession {
     }
 
     @Override
-    public @Nullable Delivery receive(Duration timeout) {
-        return receiveNow();
+    public @Nullable Delivery take(Duration timeout) {
+        return takeNow(NO_TIME_OUT);
     }
 
     @Override
-    public @Nullable Delivery receiveNow() {
-        return takeNow(() -> false);
+    public boolean takeAhead() {
+        return false;
+    }
+
+    /** A remote consumer has a message from the moment it is sent. */
+    @Override
+    public boolean present(Delivery taken) {
+        return true;
+    }
+
+    @Override
+    public boolean beginBatch(Delivery taken) {
+        return true;
+    }
+
+    @Override
+    public @Nullable Delivery extendBatch(Delivery previous) {
+        return null;
+    }
+
+    @Override
+    public boolean joinBatch(Delivery taken, Delivery previous) {
+        return false;
     }
 
     /** A message that has to wait is put back, so that it keeps its position and other consumers can take it. */
@@ -53,7 +75,7 @@ final class RemoteLink implements DeliverySession {
                 }
                 if (!gate.admits(this, next)) {
                     session.cancelWait();
-                    session.giveBack(next);
+                    next.release();
                     return null;
                 }
                 if (session.dispatch().handOver().send(next, () -> answered(next))) {
@@ -62,7 +84,7 @@ final class RemoteLink implements DeliverySession {
                     drainsEmpty = false;
                     return next.detachContent();
                 }
-                session.giveBack(next);
+                next.release();
             }
         }
     }
@@ -103,8 +125,17 @@ final class RemoteLink implements DeliverySession {
         return drainsEmpty;
     }
 
-    void draining(boolean now) {
-        drainsEmpty = now;
+    @Override
+    public void request(int credit, boolean drain) {
+        if (drain != draining) {
+            draining = drain;
+            drainsEmpty = drain;
+        }
+    }
+
+    @Override
+    public boolean isFetching(boolean drain) {
+        return false;
     }
 
     @Override
@@ -112,49 +143,32 @@ final class RemoteLink implements DeliverySession {
         return session.find(token);
     }
 
+    /** The gate opens after the action, so that the next message cannot overtake a returning one. */
     @Override
-    public void release(Delivery delivery) {
-        session.release(delivery);
-    }
-
-    @Override
-    public void giveBack(Delivery delivery) {
-        answer(delivery.token(), session::giveBack);
-    }
-
-    void releaseWithBackoff(long token) {
-        answer(token, returns::releaseWithBackoff);
-    }
-
-    void withhold(long token) {
-        answer(token, returns::withhold);
-    }
-
-    void exempt(long token) {
-        answer(token, delivery -> {});
-    }
-
-    @Nullable
-    Delivery enlist(long token) {
+    public void apply(Delivery delivery, DeliveryAction action) {
         synchronized (connection) {
-            EngineDelivery delivery = session.find(token);
-            if (delivery != null && open.contains(delivery)) {
-                answered(delivery);
-                delivery.enlist();
-                connection.enlisted().add(delivery);
+            EngineDelivery own = session.find(delivery.token());
+            if (own == null) {
+                return;
             }
-            return delivery;
+            switch (action) {
+                case ENLIST -> enlist(own);
+                case EXEMPT -> answered(own);
+                default -> {
+                    session.apply(own, action);
+                    if (action.settles()) {
+                        answered(own);
+                    }
+                }
+            }
         }
     }
 
-    /** The gate opens after the action, so that the next message cannot overtake a returning one. */
-    private void answer(long token, Consumer<EngineDelivery> action) {
-        synchronized (connection) {
-            EngineDelivery delivery = session.find(token);
-            if (delivery != null) {
-                action.accept(delivery);
-                answered(delivery);
-            }
+    private void enlist(EngineDelivery delivery) {
+        if (open.contains(delivery)) {
+            answered(delivery);
+            delivery.enlist();
+            connection.enlisted().add(delivery);
         }
     }
 
@@ -185,11 +199,12 @@ final class RemoteLink implements DeliverySession {
             }
             session.close(delivery -> {
                 if (delivery.isPresented() && !connection.enlisted().contains(delivery)) {
-                    session.giveBack(delivery);
+                    delivery.release();
                 }
             });
             List.copyOf(open).forEach(this::answered);
             gate.withdraw(this);
+            connection.forget(this);
         }
     }
 }

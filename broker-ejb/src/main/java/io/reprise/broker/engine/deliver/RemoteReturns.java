@@ -32,9 +32,9 @@ final class RemoteReturns {
                 && delivery.strikes() > 0
                 && monitor.config().settings().countLostDeliveries();
         if (counts) {
-            delivery.release();
+            delivery.fail();
         } else {
-            delivery.session().giveBack(delivery);
+            delivery.release();
         }
     }
 
@@ -62,7 +62,7 @@ final class RemoteReturns {
         long expirationMillis = delivery.expirationMillis();
         if (expirationMillis != 0
                 && expirationMillis <= monitor.context().clock().millis()) {
-            delivery.session().giveBack(delivery);
+            delivery.release();
         } else if (monitor.config().settings().partitionCount() == 0) {
             release(delivery, places -> {
                 places.remote().withhold(delivery);
@@ -72,7 +72,7 @@ final class RemoteReturns {
     }
 
     private void release(EngineDelivery delivery, Consumer<MessagePlaces> afterwards) {
-        if (delivery.beginGivingBack()) {
+        if (delivery.beginReleasing()) {
             monitor.change(() -> {
                 MessagePlaces places = monitor.places();
                 if (places.claims().isOf(delivery)) {

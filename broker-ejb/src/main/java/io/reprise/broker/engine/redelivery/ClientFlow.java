@@ -7,13 +7,13 @@ import io.reprise.broker.engine.deliver.EngineFlow;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.vpn.Replay;
 import java.util.Optional;
 
@@ -43,8 +43,8 @@ final class ClientFlow extends EngineFlow {
     }
 
     @Override
-    public DeliverySession openSession() {
-        if (endReason().isEmpty()) {
+    public ConsumerSession openSession() {
+        if (end().isEmpty()) {
             authorize(scope, request);
         }
         return super.openSession();

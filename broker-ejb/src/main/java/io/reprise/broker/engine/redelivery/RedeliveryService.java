@@ -8,11 +8,11 @@ import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.spi.RedeliverySpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.List;
 
@@ -40,7 +40,7 @@ public class RedeliveryService extends Feature<RedeliverySpi> implements Redeliv
     }
 
     @Override
-    public Flow bindFlow(Caller caller, BindRequest request) {
+    public ConsumerFlow bindFlow(Caller caller, BindRequest request) {
         CallScope scope = host().scope(caller);
         EndpointDispatch dispatch = scope.core().dispatchOf(ClientFlow.authorize(scope, request));
         ClientFlow flow = new ClientFlow(scope, dispatch, request);

@@ -28,13 +28,13 @@ public final class Settlements implements SettlementSink {
     }
 
     @Override
-    public PendingOutcome release(EngineDelivery delivery) {
-        return core.offer(new ReleaseOperation(delivery, !delivery.isBatched() || delivery.isRejected(), core));
+    public PendingOutcome fail(EngineDelivery delivery) {
+        return core.offer(new ReturnOperation(delivery, !delivery.isBatched() || delivery.isRejected(), core));
     }
 
     @Override
-    public void takeBack(EngineDelivery delivery) {
-        core.offer(new ReleaseOperation(delivery, false, core));
+    public void release(EngineDelivery delivery) {
+        core.offer(new ReturnOperation(delivery, false, core));
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.engine.store.StoreUnavailableException;
-import io.reprise.broker.model.consumer.RemoteConnection;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
@@ -26,6 +25,7 @@ import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -66,7 +66,7 @@ public final class EngineVpn implements VpnSpi {
 
     @Override
     public PendingOutcome fail(Delivery delivery) {
-        return settle(delivery, EngineDelivery::release);
+        return settle(delivery, EngineDelivery::fail);
     }
 
     @Override
@@ -244,7 +244,7 @@ public final class EngineVpn implements VpnSpi {
     }
 
     @Override
-    public RemoteConnection openRemoteConnection(Executor executor) {
-        return new EngineConnection(this, executor);
+    public NetworkReceivers openRemoteConnection(Executor executor) {
+        return new NetworkReceivers(this, new EngineConnection(), executor);
     }
 }

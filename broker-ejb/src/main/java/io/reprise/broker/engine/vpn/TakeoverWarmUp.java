@@ -7,8 +7,6 @@ import io.reprise.broker.engine.store.VpnCatalog;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.logging.SafeLogger;
@@ -18,6 +16,9 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.spi.Singletons;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.SynchronousReceiver;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
@@ -90,9 +91,10 @@ final class TakeoverWarmUp {
         VpnSpi vpn = routing.open(caller);
         Message message = Message.to(TopicName.of(NAME)).text(NAME).build();
         vpn.commit(WorkUnit.publishing(message)).orThrow();
-        try (Flow flow = singletons.redelivery().bindFlow(caller, new BindRequest(EndpointKind.QUEUE, NAME, NAME));
-                DeliverySession session = flow.openSession()) {
-            Delivery delivery = Objects.requireNonNull(session.receive(LIMIT), "no delivery");
+        try (ConsumerFlow flow =
+                        singletons.redelivery().bindFlow(caller, new BindRequest(EndpointKind.QUEUE, NAME, NAME));
+                ConsumerSession session = flow.openSession()) {
+            Delivery delivery = Objects.requireNonNull(new SynchronousReceiver(session).receive(LIMIT), "no delivery");
             BranchId branch = new BranchId(1, new byte[1], new byte[1]);
             vpn.prepare(branch, WorkUnit.acknowledging(delivery).publish(message))
                     .orThrow();

@@ -101,7 +101,7 @@ public record MessageVpnAdapter(Singletons singletons, Caller caller, VpnSpi vpn
 
     @Override
     public RemoteConnection openRemoteConnection(Executor executor) {
-        return vpn.openRemoteConnection(executor);
+        return new RemoteConnectionAdapter(vpn.openRemoteConnection(executor));
     }
 
     @Deprecated

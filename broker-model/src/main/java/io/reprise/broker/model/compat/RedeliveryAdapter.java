@@ -13,7 +13,7 @@ import io.reprise.broker.model.vpn.Redelivery;
 public record RedeliveryAdapter(Singletons singletons) implements Redelivery {
     @Override
     public Flow bind(Caller caller, BindRequest request) {
-        return singletons.redelivery().bindFlow(caller, request);
+        return new FlowAdapter(singletons.redelivery().bindFlow(caller, request));
     }
 
     @Override

@@ -5,7 +5,12 @@ import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.logging.SafeLogger;
 import java.time.Duration;
 
-/** The callbacks of a {@link Receiver}. They run on its executor or in {@link Receiver#requestOne}, one at a time and in order, with no broker lock held. */
+/**
+ * The callbacks of a {@link Receiver}. They run on its executor or in {@link Receiver#requestOne}, one at a time and in order, with no broker lock held.
+ *
+ * @deprecated Still works, but gets no new operations. Consume with Jakarta Messaging or another protocol.
+ */
+@Deprecated
 public interface DeliveryHandler {
 
     /** Passes on the next message, which has used one credit. If this throws, the delivery fails, {@link #onError} follows, and credit is left for the retry. */

@@ -1,5 +1,6 @@
 package io.reprise.broker.model.consumer;
 
+import io.reprise.broker.model.compat.ReceiverAdapter;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
@@ -8,12 +9,15 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The consumer SPI: pushes the messages of a {@link Flow} to a {@link DeliveryHandler}, one per credit. It starts without credit and holds
+ * Pushes the messages of a {@link Flow} to a {@link DeliveryHandler}, one per credit. It starts without credit and holds
  * no thread while it waits. Thread-safe; only presenting and {@link #requestOne} can block.
  *
  * <p>Deliveries are settled by {@link Delivery#token}. To accept several atomically, or together with publishes, use a {@link
  * io.reprise.broker.model.publish.WorkUnit}.
+ *
+ * @deprecated Still works, but gets no new operations. Consume with Jakarta Messaging or another protocol.
  */
+@Deprecated
 public interface Receiver extends AutoCloseable {
 
     /** Opens a session of the flow. The executor runs the handler, and may be blocked by database reads. */
@@ -23,9 +27,7 @@ public interface Receiver extends AutoCloseable {
 
     /** Pushes the messages of an open session. While there is no credit, the caller may also receive from the session directly. */
     static Receiver of(Settler vpn, Flow flow, DeliverySession session, Executor executor, DeliveryHandler handler) {
-        SessionReceiver receiver = new SessionReceiver(vpn, flow, session, executor, handler);
-        session.whenClosed(receiver::sessionClosed);
-        return receiver;
+        return ReceiverAdapter.of(vpn, flow, session, executor, handler);
     }
 
     /** Returns the unused credit. */

@@ -5,7 +5,10 @@ import io.reprise.broker.model.delivery.Flow;
 /**
  * The receivers that fail together when one network connection is lost. It applies the rules for remote redelivery in docs/guarantees.md.
  * Thread-safe; no method blocks. Close a receiver or its connection before its flow, so that a standby consumer gets the messages in order.
+ *
+ * @deprecated Still works, but gets no new operations. Consume with Jakarta Messaging or another protocol.
  */
+@Deprecated
 public interface RemoteConnection extends AutoCloseable {
 
     /**

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
  * handler gets it, and <em>open</em> until it is settled, enlisted or acknowledged in a submitted work unit. {@link #close} is an orderly
  * close: open deliveries return unchanged, and enlisted ones stay with their transaction. From its third release by a receiver with credit, a message
  * returns only after a second. The broker does not retain the content of a sent delivery; keep only its token.
+ *
+ * @deprecated Still works, but gets no new operations. Consume with Jakarta Messaging or another protocol.
  */
+@Deprecated
 public interface RemoteReceiver extends Receiver {
 
     /**

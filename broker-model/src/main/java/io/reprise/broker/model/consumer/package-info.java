@@ -1,4 +1,4 @@
-/** The credit-based consumer SPI that every protocol uses. */
+/** The outcomes of a delivery, and the released receiver interfaces, which are deprecated. */
 @NullMarked
 package io.reprise.broker.model.consumer;
 

@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * One line of delivery. One thread at a time may receive; settling may come from any thread. What {@code receive} returns is
  * <em>presented</em>: from then on a failure counts [spec 4.3].
+ *
+ * @deprecated Still works, but gets no new operations. Consume with Jakarta Messaging or another protocol.
  */
+@Deprecated
 public interface DeliverySession extends AutoCloseable {
     /**
      * The next message, in order; waits up to {@code timeout} for one.

@@ -5,7 +5,12 @@ import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
 import java.util.Optional;
 
-/** A consumer bound to an endpoint: one activation of a bean or one consumer of a client. Thread-safe. */
+/**
+ * A consumer bound to an endpoint: one activation of a bean or one consumer of a client. Thread-safe.
+ *
+ * @deprecated Still works, but gets no new operations. Consume with Jakarta Messaging or another protocol.
+ */
+@Deprecated
 public interface Flow extends AutoCloseable {
     /** Opens a session; each delivers in parallel to the others. */
     DeliverySession openSession();

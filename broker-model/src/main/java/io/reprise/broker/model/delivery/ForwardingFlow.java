@@ -4,7 +4,12 @@ import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
 import java.util.Optional;
 
-/** Hands every call on to another flow: for those that add something to one of them. As thread-safe as that flow. */
+/**
+ * Hands every call on to another flow: for those that add something to one of them. As thread-safe as that flow.
+ *
+ * @deprecated Still works, but gets no new operations. Consume with Jakarta Messaging or another protocol.
+ */
+@Deprecated
 public abstract class ForwardingFlow implements Flow {
     private final Flow flow;
 

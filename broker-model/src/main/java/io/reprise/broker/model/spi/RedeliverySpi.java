@@ -2,9 +2,9 @@ package io.reprise.broker.model.spi;
 
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Redelivery;
 
@@ -13,7 +13,7 @@ public interface RedeliverySpi {
     String JNDI_NAME = Redelivery.JNDI_NAME + "!io.reprise.broker.model.spi.RedeliverySpi";
 
     /** Binds a consumer under the endpoint's redelivery policy and the request's overrides. The flow outlives the singleton. */
-    Flow bindFlow(Caller caller, BindRequest request);
+    ConsumerFlow bindFlow(Caller caller, BindRequest request);
 
     Browse browse(Caller caller, EndpointKind kind, String endpointName, String selector);
 

@@ -1,13 +1,13 @@
 package io.reprise.broker.model.spi;
 
-import io.reprise.broker.model.consumer.RemoteConnection;
-import io.reprise.broker.model.consumer.Settler;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.DeliverySettler;
+import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -18,7 +18,7 @@ import javax.transaction.xa.Xid;
  * A caller's connection to a VPN, for publishing and settling. Thread-safe. Methods without a comment have the contracts of their
  * namesakes in {@link MessageVpn}.
  */
-public interface VpnSpi extends Settler {
+public interface VpnSpi extends DeliverySettler {
     String name();
 
     VpnSpi named(String clientName);
@@ -44,7 +44,7 @@ public interface VpnSpi extends Settler {
 
     Predicate<Message> selector(String selector);
 
-    RemoteConnection openRemoteConnection(Executor executor);
+    NetworkReceivers openRemoteConnection(Executor executor);
 
     LiveSubjects live();
 }

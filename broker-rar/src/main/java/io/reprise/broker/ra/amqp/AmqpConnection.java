@@ -2,11 +2,12 @@ package io.reprise.broker.ra.amqp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.reprise.broker.model.consumer.RemoteConnection;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.publish.Publisher;
 import io.reprise.broker.model.spi.QueuedPublisher;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConnectionEnd;
+import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.wire.CloseReason;
 import io.reprise.broker.ra.wire.WireClient;
 import io.reprise.broker.ra.wire.WireConnection;
@@ -33,7 +34,7 @@ final class AmqpConnection {
     private final VpnSpi vpn;
     private final Nodes nodes;
     private final Publisher publisher;
-    private final RemoteConnection consumers;
+    private final NetworkReceivers consumers;
     private final Commits commits;
     private final Map<Binary, LocalTransaction> transactions = new HashMap<>();
     private final Set<AmqpLink<?>> links = new LinkedHashSet<>();
@@ -128,7 +129,7 @@ final class AmqpConnection {
 
     /** Answers only when the acknowledgements are stored and the client id is free, so the client can reconnect at once. */
     private void onClose() {
-        consumers.close();
+        consumers.end(ConnectionEnd.CLOSED);
         inOrder(
                 stopLinks(),
                 () -> wire.disconnect(CloseReason.CLIENT_CLOSED, "Closed by the client"),
@@ -138,8 +139,8 @@ final class AmqpConnection {
     void socketClosed() {
         switch (wire.closeReason()) {
             case SHUTDOWN, UNAVAILABLE, ADMINISTRATOR, LOGIN_REFUSED, INTERNAL_ERROR, LIMIT_EXCEEDED ->
-                consumers.abort();
-            default -> consumers.lost();
+                consumers.end(ConnectionEnd.ABORTED);
+            default -> consumers.end(ConnectionEnd.LOST);
         }
         transactions.clear();
         wire.blocking(stopLinks());
@@ -217,7 +218,7 @@ final class AmqpConnection {
         return publisher;
     }
 
-    RemoteConnection consumers() {
+    NetworkReceivers consumers() {
         return consumers;
     }
 

@@ -1,14 +1,16 @@
 package io.reprise.broker.ra.amqp;
 
-import io.reprise.broker.model.consumer.DeliveryHandler;
 import io.reprise.broker.model.consumer.Outcome;
-import io.reprise.broker.model.consumer.RemoteReceiver;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerHandler;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.NetworkReceiver;
 import io.reprise.broker.model.wire.CloseReason;
 import io.reprise.broker.ra.jms.ConsumerRequest;
 import java.util.Objects;
@@ -25,11 +27,13 @@ import org.apache.qpid.protonj2.types.transport.DeliveryState;
 import org.jspecify.annotations.Nullable;
 
 /** Delivers from a queue, a subscription or the live side, and translates the client's outcomes. */
-final class ConsumerLink extends OutgoingLink implements DeliveryHandler {
-    private @Nullable Binding binding;
-    private volatile @Nullable RemoteReceiver receiver;
+final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
+    private static final System.Logger LOG = SafeLogger.of(ConsumerLink.class);
 
-    private record Binding(Source source, ConsumerRequest request, Flow flow) {}
+    private @Nullable Binding binding;
+    private volatile @Nullable NetworkReceiver receiver;
+
+    private record Binding(Source source, ConsumerRequest request, ConsumerFlow flow) {}
 
     ConsumerLink(AmqpConnection connection, Sender proton) {
         super(connection, proton);
@@ -61,7 +65,7 @@ final class ConsumerLink extends OutgoingLink implements DeliveryHandler {
         open(bound.source(), bound.request().destination().live().isPresent());
     }
 
-    private RemoteReceiver receiver() {
+    private NetworkReceiver receiver() {
         return Objects.requireNonNull(receiver);
     }
 
@@ -77,7 +81,7 @@ final class ConsumerLink extends OutgoingLink implements DeliveryHandler {
 
     @Override
     void drain() {
-        receiver().drain();
+        receiver().drain(unusedCredit -> wire.execute(() -> drained(unusedCredit)));
     }
 
     @Override
@@ -93,8 +97,11 @@ final class ConsumerLink extends OutgoingLink implements DeliveryHandler {
     }
 
     @Override
-    public void onDrained(int unusedCredit) {
-        wire.execute(() -> drained(unusedCredit));
+    public void onIdle() {}
+
+    @Override
+    public void onError(RuntimeException cause) {
+        LOG.log(System.Logger.Level.WARNING, "Delivery will be retried: " + cause);
     }
 
     @Override
@@ -136,7 +143,7 @@ final class ConsumerLink extends OutgoingLink implements DeliveryHandler {
                 && (effect == Outcome.ACCEPT || effect == Outcome.REJECT)) {
             enlist(transactional.getTxnId(), transfer, token, effect);
         } else if (outcome instanceof Modified modified && modified.isUndeliverableHere()) {
-            receiver().withhold(token);
+            receiver().apply(token, DeliveryAction.WITHHOLD);
             confirm(transfer, state);
         } else if (isActive()) {
             settle(transfer, token, effect, state);
@@ -159,7 +166,7 @@ final class ConsumerLink extends OutgoingLink implements DeliveryHandler {
             fail(LocalTransaction.UNKNOWN_ID);
             return;
         }
-        Delivery delivery = receiver().enlist(token);
+        Delivery delivery = receiver().apply(token, DeliveryAction.ENLIST);
         if (effect == Outcome.ACCEPT && delivery != null) {
             transaction.acknowledge(delivery);
         }

@@ -3,7 +3,6 @@ package io.reprise.broker.ra.amqp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.reprise.broker.model.delivery.Browse;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.AccessType;
@@ -13,6 +12,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.amqp.message.Address;
@@ -115,7 +115,7 @@ final class Nodes {
                 ConsumerRequest.Kind.ofTopic(durable, shared), destination, subscription, selector, containerId, false);
     }
 
-    Flow bind(ConsumerRequest request) {
+    ConsumerFlow bind(ConsumerRequest request) {
         if (createsEndpoint(request)) {
             context.requireEndpointAllowance(client);
         }

@@ -1,11 +1,11 @@
 package io.reprise.broker.ra.inbound;
 
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorKind;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.replay.ReplayRange;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.ra.jms.options.ReplayWish;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -34,11 +34,11 @@ final class ActivationReplay {
      * @throws ReplayRefusedException if it can't be had
      * @throws BrokerException if that isn't known, as when the engine goes away meanwhile
      */
-    void ask(ReplayWish wish, Flow flow) {
+    void ask(ReplayWish wish, ConsumerFlow flow) {
         try {
             tell(wish, wish.ask(flow, clock));
         } catch (BrokerException e) {
-            throw isRefusal(e.code()) && flow.endReason().isEmpty() ? new ReplayRefusedException(e) : e;
+            throw isRefusal(e.code()) && flow.end().isEmpty() ? new ReplayRefusedException(e) : e;
         }
     }
 

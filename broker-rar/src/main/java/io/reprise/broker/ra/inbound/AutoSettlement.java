@@ -1,24 +1,24 @@
 package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.consumer.Outcome;
-import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.ra.xa.VpnAccess;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
-/** Without a transaction, one by one: acknowledged, durably, after the listener has returned; released if it threw. */
+/** Without a transaction, one by one: acknowledged, durably, after the listener has returned; failed if it threw. */
 final class AutoSettlement implements Settlement {
     private static final Logger LOG = SafeLogger.of(AutoSettlement.class);
 
-    private final Receiver receiver;
+    private final CreditReceiver receiver;
     private final VpnAccess access;
 
-    AutoSettlement(Receiver receiver, VpnAccess access) {
+    AutoSettlement(CreditReceiver receiver, VpnAccess access) {
         this.receiver = receiver;
         this.access = access;
     }

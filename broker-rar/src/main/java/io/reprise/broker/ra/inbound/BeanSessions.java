@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
-import io.reprise.broker.model.consumer.Receiver;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.xa.VpnAccess;
 import jakarta.resource.spi.InvalidPropertyException;
@@ -33,7 +33,7 @@ final class BeanSessions {
     }
 
     /** @param outcomes is told how each delivery ended */
-    Presenter presenter(Receiver receiver, String vpnName, Presenter.Outcomes outcomes) {
+    Presenter presenter(CreditReceiver receiver, String vpnName, Presenter.Outcomes outcomes) {
         Settlement settlement = settlement(receiver, environment.engine().vpn(vpnName));
         BeanEndpoint endpoint = new BeanEndpoint(
                 factory, environment.transactions(), settings.transactionTimeout(), settlement.resource());
@@ -46,7 +46,7 @@ final class BeanSessions {
                 outcomes);
     }
 
-    private Settlement settlement(Receiver receiver, VpnAccess vpn) {
+    private Settlement settlement(CreditReceiver receiver, VpnAccess vpn) {
         if (live) {
             return new LiveSettlement(receiver);
         }

@@ -1,13 +1,13 @@
 package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.consumer.Outcome;
-import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.ra.xa.VpnAccess;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -24,7 +24,7 @@ final class DupsOkSettlement implements Settlement {
     private static final int MAX_BATCH = 256;
     private static final long MAX_AGE_NANOS = Duration.ofMillis(100).toNanos();
 
-    private final Receiver receiver;
+    private final CreditReceiver receiver;
     private final VpnAccess access;
     private final LongSupplier nanoTime;
     private WorkUnit gathered = new WorkUnit();
@@ -32,7 +32,7 @@ final class DupsOkSettlement implements Settlement {
     private @Nullable WorkUnit underWay;
     private @Nullable PendingOutcome outcome;
 
-    DupsOkSettlement(Receiver receiver, VpnAccess access, LongSupplier nanoTime) {
+    DupsOkSettlement(CreditReceiver receiver, VpnAccess access, LongSupplier nanoTime) {
         this.receiver = receiver;
         this.access = access;
         this.nanoTime = nanoTime;

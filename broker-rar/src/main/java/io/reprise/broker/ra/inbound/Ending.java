@@ -4,7 +4,7 @@ package io.reprise.broker.ra.inbound;
 enum Ending {
     /** Acknowledged, or about to be in a batch. */
     DONE,
-    /** Released: it comes again, counted. */
+    /** Failed: it comes again, counted. */
     FAILED,
     /** Given back: it comes again, uncounted. */
     REFUSED,

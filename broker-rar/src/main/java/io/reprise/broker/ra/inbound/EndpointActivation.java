@@ -1,7 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -11,6 +10,7 @@ import io.reprise.broker.model.management.ActivationView;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.EventCode;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.vpn.Coordination;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot;
 import io.reprise.broker.ra.environment.AdapterCommons;
@@ -323,7 +323,7 @@ public final class EndpointActivation implements Activation {
 
     private void bind(BrokerSpi broker) {
         int sessions = settings.delivery().maxSession();
-        Flow flow = endpoint.bind(broker);
+        ConsumerFlow flow = endpoint.bind(broker);
         FlowDelivery made = new FlowDelivery(flow, sessions, this::sessionClosed);
         synchronized (this) {
             delivery = made;

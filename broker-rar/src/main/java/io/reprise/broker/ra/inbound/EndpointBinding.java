@@ -1,13 +1,13 @@
 package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.artemis.ArtemisNames;
 import io.reprise.broker.ra.inbound.ResolvedDestination.Source;
@@ -61,13 +61,13 @@ final class EndpointBinding {
      * @throws ReplayRefusedException if it wants a replay that it can't have: to try again is of no use
      * @throws BrokerException if it can't be, now
      */
-    Flow bind(BrokerSpi broker) {
+    ConsumerFlow bind(BrokerSpi broker) {
         lookAgain();
         Caller caller =
                 Caller.client(destination.vpnName(), settings.identity().login().identity(broker));
         VpnSpi vpn = broker.routing().open(caller);
         DeclaredQueues queues = new DeclaredQueues(vpn, broker.routing().endpoints(caller));
-        Flow flow = switch (destination.source()) {
+        ConsumerFlow flow = switch (destination.source()) {
             case ENDPOINT ->
                 new EndpointSetup(broker, caller, queues, destination, settings)
                         .bind(
@@ -86,7 +86,7 @@ final class EndpointBinding {
     }
 
     /** The endpoint stays while the activation lives, also while it is paused: its messages gather. */
-    private Flow temporary(BrokerSpi broker, Caller caller) {
+    private ConsumerFlow temporary(BrokerSpi broker, Caller caller) {
         ActivationSettings.Flow wanted = settings.flow();
         TemporaryEndpoint mine = held;
         if (mine == null) {
@@ -114,7 +114,7 @@ final class EndpointBinding {
         }
     }
 
-    private Flow live(VpnSpi vpn) {
+    private ConsumerFlow live(VpnSpi vpn) {
         ActivationSettings.Flow wanted = settings.flow();
         return LiveFlow.open(
                 vpn, destination.topic(), wanted.live().orElseThrow(), wanted.selector(), clientName, place);

@@ -3,7 +3,6 @@ package io.reprise.broker.ra.inbound;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.DurableSubscription;
 import io.reprise.broker.model.delivery.DurableSubscription.Sharing;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -14,6 +13,7 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.jms.DeclaredQueues;
@@ -50,7 +50,7 @@ final class EndpointSetup {
     }
 
     /** @throws BrokerException if it is missing and may not be created, is not what is wanted, or does not take another consumer */
-    Flow bind(String clientName, Optional<String> deadMessageQueue) {
+    ConsumerFlow bind(String clientName, Optional<String> deadMessageQueue) {
         boolean queue = destination.kind() == EndpointKind.QUEUE;
         String name = queue ? provideQueue() : provideSubscription();
         Optional<EndpointView> endpoint = find(name);

@@ -1,9 +1,9 @@
 package io.reprise.broker.ra.inbound;
 
-import io.reprise.broker.model.consumer.Receiver;
-import io.reprise.broker.model.consumer.Settler;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.model.spi.consumer.DeliverySettler;
 import io.reprise.broker.ra.environment.Works;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A bound flow with its sessions. Thread-safe. */
 final class FlowDelivery {
-    private final Flow flow;
+    private final ConsumerFlow flow;
     private final Consumer<FlowDelivery> onSessionClosed;
     private final List<CompletableFuture<Void>> closedSessions;
     private final List<SessionDelivery> sessions = new ArrayList<>();
@@ -28,7 +28,7 @@ final class FlowDelivery {
     private final CountDownLatch allClosed = new CountDownLatch(1);
 
     /** @param onSessionClosed called when each session has closed, after a stop, or because the broker ended the flow */
-    FlowDelivery(Flow flow, int count, Consumer<FlowDelivery> onSessionClosed) {
+    FlowDelivery(ConsumerFlow flow, int count, Consumer<FlowDelivery> onSessionClosed) {
         this.flow = flow;
         this.onSessionClosed = onSessionClosed;
         this.closedSessions =
@@ -37,7 +37,11 @@ final class FlowDelivery {
     }
 
     /** Opens the sessions. Each begins when its predecessor on the previous flow has closed, so that {@code maxSession} holds. */
-    void start(@Nullable FlowDelivery previous, Settler vpn, Function<Receiver, Presenter> presenting, Works works) {
+    void start(
+            @Nullable FlowDelivery previous,
+            DeliverySettler vpn,
+            Function<CreditReceiver, Presenter> presenting,
+            Works works) {
         for (CompletableFuture<Void> closed : closedSessions) {
 
             sessions.add(new SessionDelivery(vpn, flow, presenting, works, () -> sessionClosed(closed)));
@@ -58,7 +62,7 @@ final class FlowDelivery {
 
     /** Why the broker ended it; empty while it lives. */
     String endReason() {
-        return flow.endReason();
+        return end().map(FlowEnd::reason).orElse("");
     }
 
     Optional<FlowEnd> end() {

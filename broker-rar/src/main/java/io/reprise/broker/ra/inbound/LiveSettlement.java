@@ -1,17 +1,17 @@
 package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.consumer.Outcome;
-import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
 
 /**
  * A live subscriber's: nothing is acknowledged, and what was presented doesn't come again, whatever became of the bean's transaction
  * [spec 3.4]. What the bean has not seen goes back.
  */
 final class LiveSettlement implements Settlement {
-    private final Receiver receiver;
+    private final CreditReceiver receiver;
 
-    LiveSettlement(Receiver receiver) {
+    LiveSettlement(CreditReceiver receiver) {
         this.receiver = receiver;
     }
 

@@ -1,9 +1,9 @@
 package io.reprise.broker.ra.inbound;
 
-import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.ra.jms.ClientMessageContext;
 import io.reprise.broker.ra.jms.DeserializationAllowList;
 import io.reprise.broker.ra.jms.message.InboundMessages;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class Presenter {
     private static final Logger LOG = SafeLogger.of(Presenter.class);
 
-    private final Receiver receiver;
+    private final CreditReceiver receiver;
     private final BeanEndpoint endpoint;
     private final Settlement settlement;
     private final DeserializationAllowList allowList;
@@ -32,7 +32,7 @@ final class Presenter {
     }
 
     Presenter(
-            Receiver receiver,
+            CreditReceiver receiver,
             BeanEndpoint endpoint,
             Settlement settlement,
             DeserializationAllowList allowList,

@@ -1,13 +1,14 @@
 package io.reprise.broker.ra.inbound;
 
-import io.reprise.broker.model.consumer.DeliveryHandler;
 import io.reprise.broker.model.consumer.Outcome;
-import io.reprise.broker.model.consumer.Receiver;
-import io.reprise.broker.model.consumer.Settler;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerHandler;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.model.spi.consumer.DeliverySettler;
+import io.reprise.broker.model.spi.consumer.WaitPolicy;
 import io.reprise.broker.ra.environment.Works;
 import jakarta.resource.spi.UnavailableException;
 import java.lang.System.Logger;
@@ -16,7 +17,7 @@ import java.time.Duration;
 import java.util.function.Function;
 
 /** One session of an activation. It requests one message at a time, and holds a server thread only while there are messages. */
-final class SessionDelivery implements DeliveryHandler {
+final class SessionDelivery implements ConsumerHandler {
     private static final Logger LOG = SafeLogger.of(SessionDelivery.class);
 
     /** After the last message the thread stays a little: the next one is often near, and changing threads costs more. */
@@ -27,7 +28,7 @@ final class SessionDelivery implements DeliveryHandler {
 
     private static final Duration AFTER_A_FAULT = Duration.ofSeconds(1);
 
-    private final Receiver receiver;
+    private final CreditReceiver receiver;
     private final Presenter presenter;
     private final Works works;
     private final Runnable ended;
@@ -40,10 +41,16 @@ final class SessionDelivery implements DeliveryHandler {
     private volatile long sliceEndNanos;
 
     /** @param ended called once, when the session is closed and everything of it has come back */
-    SessionDelivery(Settler vpn, Flow flow, Function<Receiver, Presenter> presenting, Works works, Runnable ended) {
+    SessionDelivery(
+            DeliverySettler vpn,
+            ConsumerFlow flow,
+            Function<CreditReceiver, Presenter> presenting,
+            Works works,
+            Runnable ended) {
         this.works = works;
         this.ended = ended;
-        this.receiver = Receiver.open(vpn, flow, this::execute, this);
+        this.receiver = CreditReceiver.of(
+                vpn, flow, flow.openSession(), this::execute, this, WaitPolicy.lingering(this::linger));
         this.presenter = presenting.apply(receiver);
     }
 
@@ -90,8 +97,7 @@ final class SessionDelivery implements DeliveryHandler {
         presenter.idle();
     }
 
-    @Override
-    public Duration linger() {
+    private Duration linger() {
         return works.waiting() == 0 ? LINGER : Duration.ZERO;
     }
 

@@ -22,7 +22,7 @@ interface Settlement {
     /** The transaction of the delivery must not commit, whatever the container does. */
     default void voteRollback() {}
 
-    /** The container is done with it: it is acknowledged, or released, or given back. On the delivery thread [WILDFLY.md 7]. */
+    /** The container is done with it: it is acknowledged, failed or released. On the delivery thread [WILDFLY.md 7]. */
     Ending end(Delivery delivery, Attempt attempt);
 
     /** No message is waiting: what is gathered is settled. */

@@ -1,8 +1,8 @@
 package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.consumer.Outcome;
-import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.ra.environment.Works;
 import io.reprise.broker.ra.xa.Branch;
 import io.reprise.broker.ra.xa.BranchParticipant;
@@ -17,18 +17,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The acknowledgement is part of the delivery's transaction: the XAResource <em>is</em> the settlement. What it decided is read from
- * the branch, and a message is only released by the delivery thread, when that is back: a reaper that rolls back while the bean still
- * runs releases nothing [WILDFLY.md 3, 7].
+ * the branch, and a message is only failed by the delivery thread, when that is back: a reaper that rolls back while the bean still
+ * runs fails nothing [WILDFLY.md 3, 7].
  */
 final class TransactedSettlement implements Settlement, BranchParticipant {
-    private final Receiver receiver;
+    private final CreditReceiver receiver;
     private final VpnXaResource resource;
     private final ContainerWait containerWait;
     private final List<Delivery> deliveries = new ArrayList<>();
     private @Nullable Branch branch;
     private boolean mustRollBack;
 
-    TransactedSettlement(Receiver receiver, VpnAccess access, Works works) {
+    TransactedSettlement(CreditReceiver receiver, VpnAccess access, Works works) {
         this.containerWait = new ContainerWait(works);
         this.receiver = receiver;
         this.resource = VpnXaResource.of(access, this);
@@ -73,7 +73,7 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
         return switch (outcome) {
             case COMMITTED -> Ending.DONE;
             case PREPARED -> Ending.IN_DOUBT;
-            default -> ended.size() > 1 ? failBatch(ended, uncounted) : giveBackOrRelease(done, uncounted);
+            default -> ended.size() > 1 ? failBatch(ended, uncounted) : releaseOrFail(done, uncounted);
         };
     }
 
@@ -109,7 +109,7 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
         return refused ? Ending.REFUSED : Ending.BATCH_FAILED;
     }
 
-    private Ending giveBackOrRelease(Delivery done, boolean uncounted) {
+    private Ending releaseOrFail(Delivery done, boolean uncounted) {
         if (uncounted) {
             receiver.settle(done.token(), Outcome.RELEASE);
             return Ending.REFUSED;

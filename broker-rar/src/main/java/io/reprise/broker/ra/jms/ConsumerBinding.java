@@ -1,7 +1,6 @@
 package io.reprise.broker.ra.jms;
 
 import io.reprise.broker.model.delivery.Browse;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -9,6 +8,7 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.jms.message.MessageIds;
 import io.reprise.broker.ra.jms.options.DestinationOptions;
@@ -51,7 +51,7 @@ final class ConsumerBinding {
      * @param connectionEnlisted whether all sessions of the connection work in one JTA transaction, and so count as one
      * @throws BrokerException if the engine refuses; then nothing has changed
      */
-    Flow bind(JmsConsumerInfo info, boolean connectionEnlisted) {
+    ConsumerFlow bind(JmsConsumerInfo info, boolean connectionEnlisted) {
         ConsumerRequest.Kind kind = info.getDestination().isQueue()
                 ? ConsumerRequest.Kind.QUEUE
                 : ConsumerRequest.Kind.ofTopic(info.isDurable(), info.isShared());

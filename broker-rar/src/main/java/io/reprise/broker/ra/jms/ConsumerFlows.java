@@ -3,7 +3,6 @@ package io.reprise.broker.ra.jms;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.DurableSubscription;
 import io.reprise.broker.model.delivery.DurableSubscription.Sharing;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -14,6 +13,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.jms.ConsumerRequest.Kind;
@@ -36,10 +36,10 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
      *
      * @throws BrokerException if the engine refuses; then nothing is bound
      */
-    public Flow open(ConsumerRequest request) {
+    public ConsumerFlow open(ConsumerRequest request) {
         request.destination().replay().ifPresent(wish -> requireReplayable(request, wish));
         request.destination().live().ifPresent(wish -> requirePlainTopic(request, wish));
-        Flow flow = flow(request);
+        ConsumerFlow flow = flow(request);
         try {
             request.destination().replay().ifPresent(wish -> wish.ask(flow, clock));
             return flow;
@@ -50,13 +50,13 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
     }
 
     /** Like {@link #open}, but in a cluster the flow follows the VPN to its next owner. A live subscriber recovers by itself. */
-    Flow openRebinding(ConsumerRequest request) {
+    ConsumerFlow openRebinding(ConsumerRequest request) {
         return broker.coordination().isEmpty() || request.destination().live().isPresent()
                 ? open(request)
                 : new RebindingFlow(() -> open(request), new OwnerRetry(broker, caller.vpnName()));
     }
 
-    private Flow flow(ConsumerRequest request) {
+    private ConsumerFlow flow(ConsumerRequest request) {
         DestinationOptions destination = request.destination();
         return switch (request.kind()) {
             case QUEUE ->
@@ -71,12 +71,12 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
         };
     }
 
-    private Flow live(ConsumerRequest request, LiveWish wish) {
+    private ConsumerFlow live(ConsumerRequest request, LiveWish wish) {
         TopicFilter topic = TopicFilter.ofDirectSubscriber(request.destination().name());
         return LiveFlow.open(vpn, topic, wish, request.selector(), request.clientName(), new LivePlace());
     }
 
-    private Flow temporary(ConsumerRequest request) {
+    private ConsumerFlow temporary(ConsumerRequest request) {
         TopicFilter topic = TopicFilter.of(request.destination().name());
         TemporaryRequest wanted = request.shared()
                 ? new TemporaryRequest.SharedSubscription(
@@ -91,7 +91,7 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
         }
     }
 
-    private Flow durable(ConsumerRequest request) {
+    private ConsumerFlow durable(ConsumerRequest request) {
         TopicFilter topic = TopicFilter.of(request.destination().name());
         Sharing sharing = request.shared() ? Sharing.SHARED : Sharing.UNSHARED;
         broker.routing()
@@ -103,7 +103,7 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
     }
 
     /** A topic endpoint applies the selector itself. */
-    private Flow bind(ConsumerRequest request, EndpointKind kind, String name, List<TopicFilter> topics) {
+    private ConsumerFlow bind(ConsumerRequest request, EndpointKind kind, String name, List<TopicFilter> topics) {
         String selector = kind == EndpointKind.QUEUE ? request.selector() : "";
         return broker.redelivery()
                 .bindFlow(

@@ -1,16 +1,18 @@
 package io.reprise.broker.ra.jms;
 
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.vpn.Coordination;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * The flow of one Jakarta Messaging consumer in a cluster, and its only session. When the VPN's owner changes, it binds again, and has no
  * messages meanwhile. Thread-safe; its monitor is never held while the engine is called.
  */
-final class RebindingFlow implements Flow {
-    private final Supplier<Flow> binder;
+final class RebindingFlow implements ConsumerFlow {
+    private final Supplier<ConsumerFlow> binder;
     private final OwnerRetry retry;
     private volatile Binding current;
 
@@ -33,8 +35,8 @@ final class RebindingFlow implements Flow {
     private @Nullable Runnable wakeUp;
     private volatile Runnable onClosed = () -> {};
 
-    private record Binding(Flow flow, DeliverySession session) {
-        static Binding open(Flow flow) {
+    private record Binding(ConsumerFlow flow, ConsumerSession session) {
+        static Binding open(ConsumerFlow flow) {
             try {
                 return new Binding(flow, flow.openSession());
             } catch (BrokerException e) {
@@ -50,14 +52,14 @@ final class RebindingFlow implements Flow {
         }
     }
 
-    RebindingFlow(Supplier<Flow> binder, OwnerRetry retry) {
+    RebindingFlow(Supplier<ConsumerFlow> binder, OwnerRetry retry) {
         this.binder = binder;
         this.retry = retry;
         current = Binding.open(binder.get());
     }
 
     @Override
-    public DeliverySession openSession() {
+    public ConsumerSession openSession() {
         watch(current);
         return new Session();
     }
@@ -155,24 +157,19 @@ final class RebindingFlow implements Flow {
     }
 
     @Override
-    public String endReason() {
-        return end.map(FlowEnd::reason).orElse("");
-    }
-
-    @Override
     public void close() {
         finish(Optional.empty());
         current.flow().close();
     }
 
-    private final class Session implements DeliverySession {
+    private final class Session implements ConsumerSession {
         @Override
-        public @Nullable Delivery receive(Duration timeout) {
+        public @Nullable Delivery take(Duration timeout) {
             long deadlineNanos = System.nanoTime() + timeout.toNanos();
             while (true) {
                 Binding binding = current;
                 Delivery next =
-                        from(binding, session -> session.receive(Duration.ofNanos(deadlineNanos - System.nanoTime())));
+                        from(binding, session -> session.take(Duration.ofNanos(deadlineNanos - System.nanoTime())));
                 if (next != null || !binding.hasEnded() || !awaitSuccessor(binding, deadlineNanos)) {
                     return next;
                 }
@@ -180,16 +177,16 @@ final class RebindingFlow implements Flow {
         }
 
         @Override
-        public @Nullable Delivery receiveNow() {
-            return from(current, DeliverySession::receiveNow);
+        public @Nullable Delivery takeNow(BooleanSupplier timedOut) {
+            return from(current, session -> session.takeNow(timedOut));
         }
 
         @Override
-        public @Nullable Delivery takeNow() {
-            return from(current, DeliverySession::takeNow);
+        public boolean takeAhead() {
+            return current.session().takeAhead();
         }
 
-        private @Nullable Delivery from(Binding binding, Function<DeliverySession, @Nullable Delivery> source) {
+        private @Nullable Delivery from(Binding binding, Function<ConsumerSession, @Nullable Delivery> source) {
             try {
                 return source.apply(binding.session());
             } catch (BrokerException e) {
@@ -230,28 +227,38 @@ final class RebindingFlow implements Flow {
 
         @Override
         public boolean present(Delivery taken) {
-            return holder(taken.token()).present(taken);
+            return from(holder(taken.token()), session -> session.present(taken) ? taken : null) != null;
         }
 
         @Override
-        public void release(Delivery delivery) {
-            holder(delivery.token()).release(delivery);
+        public boolean beginBatch(Delivery taken) {
+            return holder(taken.token()).session().beginBatch(taken);
         }
 
         @Override
-        public void giveBack(Delivery delivery) {
-            holder(delivery.token()).giveBack(delivery);
+        public @Nullable Delivery extendBatch(Delivery previous) {
+            return from(holder(previous.token()), session -> session.extendBatch(previous));
+        }
+
+        @Override
+        public boolean joinBatch(Delivery taken, Delivery previous) {
+            return holder(taken.token()).session().joinBatch(taken, previous);
+        }
+
+        @Override
+        public void apply(Delivery delivery, DeliveryAction action) {
+            holder(delivery.token()).session().apply(delivery, action);
         }
 
         @Override
         public @Nullable Delivery find(long token) {
-            return holder(token).find(token);
+            return holder(token).session().find(token);
         }
 
-        private DeliverySession holder(long token) {
+        private Binding holder(long token) {
             Binding latest = current;
             Binding earlier = previous;
-            return (earlier != null && earlier.session().find(token) != null ? earlier : latest).session();
+            return earlier != null && earlier.session().find(token) != null ? earlier : latest;
         }
 
         @Override

@@ -1,7 +1,6 @@
 package io.reprise.broker.ra.live;
 
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveEvent;
@@ -12,6 +11,8 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * again [spec 3.4]. If the broker ends the stream of one that was too slow, it goes on by a recovery; if it can't, the flow has ended.
  * Thread-safe.
  */
-public final class LiveFlow implements Flow {
+public final class LiveFlow implements ConsumerFlow {
     private final VpnSpi vpn;
     private final LiveRequest wanted;
     private final Predicate<Message> selected;
@@ -98,7 +99,7 @@ public final class LiveFlow implements Flow {
     }
 
     @Override
-    public DeliverySession openSession() {
+    public ConsumerSession openSession() {
         return new LiveLine(this);
     }
 
@@ -117,8 +118,8 @@ public final class LiveFlow implements Flow {
     }
 
     @Override
-    public synchronized String endReason() {
-        return endReason;
+    public synchronized Optional<FlowEnd> end() {
+        return endReason.isEmpty() ? Optional.empty() : Optional.of(new FlowEnd(ErrorCode.CONSUMER_ENDED, endReason));
     }
 
     @Override
@@ -212,7 +213,7 @@ public final class LiveFlow implements Flow {
     }
 
     /** It was not presented after all: the next who takes gets it, before those that came later. */
-    void giveBack(LiveDelivery delivery) {
+    void release(LiveDelivery delivery) {
         synchronized (polling) {
             ArrayDeque<LiveDelivery> later = new ArrayDeque<>();
             while (!returned.isEmpty() && returned.getLast().msgId() > delivery.msgId()) {

@@ -1,12 +1,14 @@
 package io.reprise.broker.ra.live;
 
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** One session of a live subscriber. One thread at a time, but what is taken may be given back by any. */
-final class LiveLine implements DeliverySession {
+final class LiveLine implements ConsumerSession {
     private final LiveFlow flow;
     /** The flow's signals before the last take. */
     private long seen;
@@ -19,7 +21,7 @@ final class LiveLine implements DeliverySession {
     }
 
     @Override
-    public @Nullable Delivery takeNow() {
+    public @Nullable Delivery takeNow(BooleanSupplier timedOut) {
         seen = flow.signals();
         Delivery taken = flow.take();
         if (taken != null) {
@@ -32,7 +34,7 @@ final class LiveLine implements DeliverySession {
     public @Nullable Delivery take(Duration timeout) {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         while (true) {
-            Delivery delivery = takeNow();
+            Delivery delivery = takeNow(NO_TIME_OUT);
             long leftNanos = deadlineNanos - System.nanoTime();
             if (delivery != null
                     || leftNanos <= 0
@@ -42,23 +44,6 @@ final class LiveLine implements DeliverySession {
             }
             flow.await(seen, Duration.ofNanos(leftNanos));
         }
-    }
-
-    @Override
-    public @Nullable Delivery receiveNow() {
-        return presented(takeNow());
-    }
-
-    @Override
-    public @Nullable Delivery receive(Duration timeout) {
-        return presented(take(timeout));
-    }
-
-    private @Nullable Delivery presented(@Nullable Delivery delivery) {
-        if (delivery != null) {
-            present(delivery);
-        }
-        return delivery;
     }
 
     @Override
@@ -72,13 +57,36 @@ final class LiveLine implements DeliverySession {
         flow.whenSignalled(seen, wakeUp);
     }
 
-    /** It was presented, and does not come again. */
+    /** Wake-ups go to all sessions of the flow, so there is none to pass on. */
     @Override
-    public void release(Delivery delivery) {}
+    public void cancelWait() {}
 
     @Override
-    public void giveBack(Delivery delivery) {
-        flow.giveBack((LiveDelivery) delivery);
+    public boolean takeAhead() {
+        return false;
+    }
+
+    @Override
+    public boolean beginBatch(Delivery taken) {
+        return present(taken);
+    }
+
+    @Override
+    public @Nullable Delivery extendBatch(Delivery previous) {
+        return null;
+    }
+
+    @Override
+    public boolean joinBatch(Delivery taken, Delivery previous) {
+        return false;
+    }
+
+    /** A live message is never redelivered, so only a release has an effect. */
+    @Override
+    public void apply(Delivery delivery, DeliveryAction action) {
+        if (action == DeliveryAction.RELEASE) {
+            flow.release((LiveDelivery) delivery);
+        }
     }
 
     @Override

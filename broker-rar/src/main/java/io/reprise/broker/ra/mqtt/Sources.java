@@ -2,19 +2,22 @@ package io.reprise.broker.ra.mqtt;
 
 import static java.util.Objects.requireNonNull;
 
-import io.reprise.broker.model.consumer.DeliveryHandler;
 import io.reprise.broker.model.consumer.Outcome;
-import io.reprise.broker.model.consumer.RemoteConnection;
-import io.reprise.broker.model.consumer.RemoteReceiver;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveTap;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.memory.MemoryAccount;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConnectionEnd;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerHandler;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.NetworkReceiver;
+import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.wire.CloseReason;
 import java.util.ArrayDeque;
@@ -37,12 +40,14 @@ final class Sources {
     /** In place of a shared subscription's filter: the session's own queue. */
     static final String OWN = "";
 
+    private static final System.Logger LOG = SafeLogger.of(Sources.class);
+
     private final SessionContext context;
     private final Consumer<MqttException> close;
     private final Map<String, Source> bound = new LinkedHashMap<>(2);
     private final List<Source> retired = new ArrayList<>(0);
     private final Deque<Taken> taken = new ArrayDeque<>(1);
-    private @Nullable RemoteConnection connection;
+    private @Nullable NetworkReceivers connection;
     private @Nullable LiveTap tap;
 
     /** A delivery that has not been settled. */
@@ -65,7 +70,7 @@ final class Sources {
 
         /** A QoS 2 delivery is resumed after a lost connection, so that is no failed attempt. */
         void exempt() {
-            source.receiver.exempt(delivery.token());
+            source.receiver.apply(delivery.token(), DeliveryAction.EXEMPT);
         }
 
         void acknowledge(WorkUnit unit) {
@@ -92,7 +97,7 @@ final class Sources {
         if (connection == null) {
             connection = client.vpn().openRemoteConnection(memory().whenRoom(context.executor()));
         }
-        Flow flow = context.wire()
+        ConsumerFlow flow = context.wire()
                 .broker()
                 .redelivery()
                 .bindFlow(client.caller(), new BindRequest(EndpointKind.QUEUE, queue, client.id()));
@@ -134,7 +139,7 @@ final class Sources {
         });
     }
 
-    Flow ownFlow() {
+    ConsumerFlow ownFlow() {
         return requireNonNull(bound.get(OWN)).flow;
     }
 
@@ -199,19 +204,19 @@ final class Sources {
         List.copyOf(bound.keySet()).forEach(this::retire);
         if (connection != null) {
             switch (reason) {
-                case CLIENT_CLOSED -> connection.close();
-                case CONNECTION_LOST, TIMEOUT, TAKEN_OVER, PROTOCOL_ERROR -> connection.lost();
-                default -> connection.abort();
+                case CLIENT_CLOSED -> connection.end(ConnectionEnd.CLOSED);
+                case CONNECTION_LOST, TIMEOUT, TAKEN_OVER, PROTOCOL_ERROR -> connection.end(ConnectionEnd.LOST);
+                default -> connection.end(ConnectionEnd.ABORTED);
             }
         }
         retired.forEach(source -> source.flow.close());
     }
 
     /** One bound queue. */
-    final class Source implements DeliveryHandler {
+    final class Source implements ConsumerHandler {
         private final String filter;
-        private final Flow flow;
-        private final RemoteReceiver receiver;
+        private final ConsumerFlow flow;
+        private final NetworkReceiver receiver;
         private boolean active = true;
         private boolean hasCredit;
         private boolean holding;
@@ -222,7 +227,7 @@ final class Sources {
 
         private int open;
 
-        private Source(String filter, Flow flow, RemoteConnection remote) {
+        private Source(String filter, ConsumerFlow flow, NetworkReceivers remote) {
             this.filter = filter;
             this.flow = flow;
             receiver = remote.attach(flow, this);
@@ -256,6 +261,11 @@ final class Sources {
         @Override
         public void onIdle() {
             idle = true;
+        }
+
+        @Override
+        public void onError(RuntimeException cause) {
+            LOG.log(System.Logger.Level.WARNING, "Delivery will be retried: " + cause);
         }
 
         @Override

@@ -3,7 +3,6 @@ package io.reprise.broker.ra.fake;
 import io.reprise.broker.engine.vpn.InMemoryBroker;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
@@ -11,6 +10,7 @@ import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.VpnName;
@@ -120,7 +120,7 @@ public final class ObservedBroker implements AfterEachCallback {
             super(RedeliverySpi.class, engine.broker().redelivery());
         }
 
-        public Flow bindFlow(Caller caller, BindRequest request) {
+        public ConsumerFlow bindFlow(Caller caller, BindRequest request) {
             return vpn(caller.vpnName()).observe(request, target.bindFlow(caller, request));
         }
     }

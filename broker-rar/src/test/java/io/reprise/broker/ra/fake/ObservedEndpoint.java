@@ -4,9 +4,6 @@ import io.reprise.broker.engine.vpn.InMemoryBroker;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
-import io.reprise.broker.model.delivery.ForwardingFlow;
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointView;
@@ -15,6 +12,10 @@ import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.FlowDecorator;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +25,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the state of a real endpoint and records what its consumers do. Returning a message waits until the engine has stored
@@ -38,10 +38,10 @@ public final class ObservedEndpoint {
     private final String name;
     private final ObservedReplays replays = new ObservedReplays();
     private final List<BindRequest> binds = new CopyOnWriteArrayList<>();
-    private final Set<DeliverySession> sessions = ConcurrentHashMap.newKeySet();
+    private final Set<ConsumerSession> sessions = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger failures = new AtomicInteger();
     private final AtomicInteger releases = new AtomicInteger();
-    private final AtomicInteger givenBack = new AtomicInteger();
-    private volatile Runnable afterReceiveNow = () -> {};
+    private volatile Runnable afterPresent = () -> {};
 
     ObservedEndpoint(InMemoryBroker engine, String vpn, EndpointKind kind, String name) {
         this.engine = engine;
@@ -74,9 +74,9 @@ public final class ObservedEndpoint {
                 .toList();
     }
 
-    /** Runs an action after the engine has answered a non-blocking receive and before the caller gets the answer. */
-    public void afterReceiveNow(Runnable action) {
-        afterReceiveNow = action;
+    /** Runs an action after the engine has presented a message and before the caller gets it. */
+    public void afterPresent(Runnable action) {
+        afterPresent = action;
     }
 
     public int readyCount() {
@@ -88,12 +88,12 @@ public final class ObservedEndpoint {
         return messages(MessageState.IN_FLIGHT, MessageState.IN_DOUBT).size();
     }
 
-    public int releases() {
-        return releases.get();
+    public int failures() {
+        return failures.get();
     }
 
-    public int givenBack() {
-        return givenBack.get();
+    public int releases() {
+        return releases.get();
     }
 
     public int openFlows() {
@@ -125,16 +125,16 @@ public final class ObservedEndpoint {
     }
 
     void recordFailure() {
-        releases.incrementAndGet();
+        failures.incrementAndGet();
         engine.flush(vpn);
     }
 
-    Flow observe(BindRequest request, Flow flow) {
+    ConsumerFlow observe(BindRequest request, ConsumerFlow flow) {
         binds.add(request);
-        return new ForwardingFlow(flow) {
+        return new FlowDecorator(flow) {
             @Override
-            public DeliverySession openSession() {
-                DeliverySession session = flow.openSession();
+            public ConsumerSession openSession() {
+                ConsumerSession session = flow.openSession();
                 sessions.add(session);
                 return new RecordingSession(session).proxy();
             }
@@ -146,26 +146,20 @@ public final class ObservedEndpoint {
         };
     }
 
-    final class RecordingSession extends Decorator<DeliverySession> {
-        RecordingSession(DeliverySession target) {
-            super(DeliverySession.class, target);
+    final class RecordingSession extends Decorator<ConsumerSession> {
+        RecordingSession(ConsumerSession target) {
+            super(ConsumerSession.class, target);
         }
 
-        public @Nullable Delivery receiveNow() {
-            Delivery delivery = target.receiveNow();
-            afterReceiveNow.run();
-            return delivery;
+        public boolean present(Delivery taken) {
+            boolean presented = target.present(taken);
+            afterPresent.run();
+            return presented;
         }
 
-        public void release(Delivery delivery) {
-            releases.incrementAndGet();
-            target.release(delivery);
-            engine.flush(vpn);
-        }
-
-        public void giveBack(Delivery delivery) {
-            givenBack.incrementAndGet();
-            target.giveBack(delivery);
+        public void apply(Delivery delivery, DeliveryAction action) {
+            (action == DeliveryAction.FAIL ? failures : releases).incrementAndGet();
+            target.apply(delivery, action);
             engine.flush(vpn);
         }
 

@@ -1,11 +1,11 @@
 package io.reprise.broker.ra.fake;
 
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,7 +48,8 @@ public final class ObservedReplays {
         return List.copyOf(asked);
     }
 
-    synchronized Optional<ReplayRange> start(Flow flow, String replayId, ReplayRequest request, int openSessions) {
+    synchronized Optional<ReplayRange> start(
+            ConsumerFlow flow, String replayId, ReplayRequest request, int openSessions) {
         asked.add(replayId + " with " + openSessions + " sessions");
         if (refusal != null) {
             throw new BrokerException(refusal, "refused by a test");

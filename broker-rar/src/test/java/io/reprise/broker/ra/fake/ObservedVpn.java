@@ -3,7 +3,6 @@ package io.reprise.broker.ra.fake;
 import io.reprise.broker.engine.vpn.InMemoryBroker;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -18,6 +17,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ public final class ObservedVpn {
         return new RecordingVpn(vpn).proxy();
     }
 
-    Flow observe(BindRequest request, Flow flow) {
+    ConsumerFlow observe(BindRequest request, ConsumerFlow flow) {
         return observed(request.kind(), request.endpointName()).observe(request, flow);
     }
 

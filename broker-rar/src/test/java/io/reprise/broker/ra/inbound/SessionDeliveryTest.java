@@ -2,12 +2,12 @@ package io.reprise.broker.ra.inbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.fake.FixedAccess;
 import io.reprise.broker.ra.fake.ForeignResource;
@@ -102,7 +102,7 @@ class SessionDeliveryTest {
 
         assertThat(received).containsExactly("a", "a redelivered 2");
         assertThat(vpn.acknowledged()).containsExactly(1L);
-        assertThat(queue.releases()).isEqualTo(1);
+        assertThat(queue.failures()).isEqualTo(1);
     }
 
     @Test
@@ -154,8 +154,8 @@ class SessionDeliveryTest {
         works.runOne();
 
         assertThat(received).isEmpty();
-        assertThat(queue.givenBack()).isEqualTo(1);
-        assertThat(queue.releases()).isZero();
+        assertThat(queue.releases()).isEqualTo(1);
+        assertThat(queue.failures()).isZero();
 
         container.failBefore(null);
         works.elapse();
@@ -172,8 +172,8 @@ class SessionDeliveryTest {
         start();
         works.runOne();
 
-        assertThat(queue.givenBack()).isEqualTo(1);
-        assertThat(queue.releases()).isZero();
+        assertThat(queue.releases()).isEqualTo(1);
+        assertThat(queue.failures()).isZero();
         assertThat(vpn.acknowledged()).isEmpty();
     }
 
@@ -185,8 +185,8 @@ class SessionDeliveryTest {
         start();
         works.runOne();
 
-        assertThat(queue.releases()).isEqualTo(2);
-        assertThat(queue.givenBack()).isZero();
+        assertThat(queue.failures()).isEqualTo(2);
+        assertThat(queue.releases()).isZero();
     }
 
     @Test
@@ -329,8 +329,8 @@ class SessionDeliveryTest {
         works.runAll();
 
         assertThat(vpn.calls()).startsWith("prepare", "commitPrepared");
+        assertThat(queue.failures()).isZero();
         assertThat(queue.releases()).isZero();
-        assertThat(queue.givenBack()).isZero();
         assertThat(queue.inFlightCount()).isEqualTo(1);
         finishBranches();
     }
@@ -427,14 +427,14 @@ class SessionDeliveryTest {
         };
     }
 
-    private @Nullable Flow flow;
+    private @Nullable ConsumerFlow flow;
 
     private void deliver() {
         start();
         works.runAll();
     }
 
-    private void deliver(Function<Receiver, Settlement> settlement) {
+    private void deliver(Function<CreditReceiver, Settlement> settlement) {
         start(settlement);
         works.runAll();
     }
@@ -443,11 +443,11 @@ class SessionDeliveryTest {
         return start(receiver -> new TransactedSettlement(receiver, access(), new ManualWorks(broker)));
     }
 
-    private SessionDelivery start(Function<Receiver, Settlement> settlement) {
+    private SessionDelivery start(Function<CreditReceiver, Settlement> settlement) {
         flow = broker.spi()
                 .redelivery()
                 .bindFlow(Caller.management("default"), new BindRequest(EndpointKind.QUEUE, "q", "test"));
-        Function<Receiver, Presenter> presenting = receiver -> {
+        Function<CreditReceiver, Presenter> presenting = receiver -> {
             Settlement settling = settlement.apply(receiver);
             BeanEndpoint endpoint =
                     new BeanEndpoint(container, TestTransactions.server(), transactionTimeout, settling.resource());

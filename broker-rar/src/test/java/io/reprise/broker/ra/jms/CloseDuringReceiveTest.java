@@ -13,7 +13,7 @@ class CloseDuringReceiveTest extends ClientFixture {
         put("a");
         try (JMSContext context = factory.createContext()) {
             JMSConsumer consumer = context.createConsumer(orders);
-            vpn.queue("orders").afterReceiveNow(consumer::close);
+            vpn.queue("orders").afterPresent(consumer::close);
 
             assertThat(consumer.receiveNoWait()).isNull();
         }

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.live.LiveStart;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.SynchronousReceiver;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedVpn;
@@ -69,28 +71,28 @@ class LiveFlowTest {
 
     @Test
     void givesMessagesInTurnWithWhatIsKnownOfThem() {
-        DeliverySession line = open("").openSession();
+        ConsumerSession line = open("").openSession();
         live.stream().received(LiveMessageType.SNAPSHOT, "a", 1, 0);
         live.stream().add(new LiveEvent.Begun(1));
         live.stream().received(LiveMessageType.UPDATE, "b", 2, 7);
 
-        LiveDelivery first = (LiveDelivery) Objects.requireNonNull(line.receiveNow());
-        LiveDelivery second = (LiveDelivery) Objects.requireNonNull(line.receiveNow());
+        LiveDelivery first = (LiveDelivery) Objects.requireNonNull(new SynchronousReceiver(line).receiveNow());
+        LiveDelivery second = (LiveDelivery) Objects.requireNonNull(new SynchronousReceiver(line).receiveNow());
 
         assertThat(first.type()).isEqualTo(LiveMessageType.SNAPSHOT);
         assertThat(text(second)).isEqualTo("b");
         assertThat(second.discardedBefore()).isEqualTo(7);
         assertThat(second.msgId()).isGreaterThan(first.msgId());
-        assertThat(line.receiveNow()).isNull();
+        assertThat(new SynchronousReceiver(line).receiveNow()).isNull();
     }
 
     @Test
     void aSelectorPassesOverTheOthersAndTheirLossesAreToldWithTheNext() {
-        DeliverySession line = open("JMSType = 'b'").openSession();
+        ConsumerSession line = open("JMSType = 'b'").openSession();
         live.stream().received(LiveMessageType.UPDATE, "a", 1, 2);
         live.stream().received(LiveMessageType.UPDATE, "b", 2, 3);
 
-        LiveDelivery delivery = (LiveDelivery) Objects.requireNonNull(line.receiveNow());
+        LiveDelivery delivery = (LiveDelivery) Objects.requireNonNull(new SynchronousReceiver(line).receiveNow());
 
         assertThat(text(delivery)).isEqualTo("b");
         assertThat(delivery.discardedBefore()).isEqualTo(5);
@@ -98,28 +100,29 @@ class LiveFlowTest {
 
     @Test
     void aReceiverWaitsForTheNext() throws Exception {
-        DeliverySession line = open("").openSession();
-        CompletableFuture<String> received = CompletableFuture.supplyAsync(() -> text(line.receive(LONG)));
+        ConsumerSession line = open("").openSession();
+        CompletableFuture<String> received =
+                CompletableFuture.supplyAsync(() -> text(new SynchronousReceiver(line).receive(LONG)));
 
         live.stream().update("a", 1);
 
         assertThat(received.get(10, TimeUnit.SECONDS)).isEqualTo("a");
-        assertThat(line.receive(Duration.ZERO)).isNull();
+        assertThat(new SynchronousReceiver(line).receive(Duration.ZERO)).isNull();
     }
 
     @Test
     void whoFoundNothingIsWokenOnceThereIsSomething() {
-        DeliverySession line = open("").openSession();
+        ConsumerSession line = open("").openSession();
         List<String> woken = new ArrayList<>();
-        assertThat(line.takeNow()).isNull();
+        assertThat(line.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
         line.whenAvailable(() -> woken.add("first"));
         assertThat(woken).isEmpty();
 
         live.stream().update("a", 1);
         assertThat(woken).containsExactly("first");
 
-        assertThat(text(line.takeNow())).isEqualTo("a");
-        assertThat(line.takeNow()).isNull();
+        assertThat(text(line.takeNow(ConsumerSession.NO_TIME_OUT))).isEqualTo("a");
+        assertThat(line.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
         live.stream().update("b", 2);
         line.whenAvailable(() -> woken.add("at once"));
         assertThat(woken).containsExactly("first", "at once");
@@ -128,11 +131,11 @@ class LiveFlowTest {
     @Test
     void everySessionThatFoundNothingIsWoken() {
         LiveFlow flow = open("");
-        DeliverySession one = flow.openSession();
-        DeliverySession other = flow.openSession();
+        ConsumerSession one = flow.openSession();
+        ConsumerSession other = flow.openSession();
         List<String> woken = new ArrayList<>();
-        assertThat(one.takeNow()).isNull();
-        assertThat(other.takeNow()).isNull();
+        assertThat(one.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
+        assertThat(other.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
         one.whenAvailable(() -> woken.add("one"));
         other.whenAvailable(() -> woken.add("other"));
 
@@ -144,44 +147,44 @@ class LiveFlowTest {
     @Test
     void whatIsGivenBackComesFirstInItsOrder() {
         LiveFlow flow = open("");
-        DeliverySession line = flow.openSession();
+        ConsumerSession line = flow.openSession();
         live.stream().update("a", 1);
         live.stream().update("b", 2);
         live.stream().update("c", 3);
-        Delivery a = Objects.requireNonNull(line.takeNow());
-        Delivery b = Objects.requireNonNull(line.takeNow());
+        Delivery a = Objects.requireNonNull(line.takeNow(ConsumerSession.NO_TIME_OUT));
+        Delivery b = Objects.requireNonNull(line.takeNow(ConsumerSession.NO_TIME_OUT));
 
-        line.giveBack(b);
-        line.giveBack(a);
+        line.apply(b, DeliveryAction.RELEASE);
+        line.apply(a, DeliveryAction.RELEASE);
 
-        assertThat(text(line.takeNow())).isEqualTo("a");
-        assertThat(text(line.takeNow())).isEqualTo("b");
-        assertThat(text(line.takeNow())).isEqualTo("c");
+        assertThat(text(line.takeNow(ConsumerSession.NO_TIME_OUT))).isEqualTo("a");
+        assertThat(text(line.takeNow(ConsumerSession.NO_TIME_OUT))).isEqualTo("b");
+        assertThat(text(line.takeNow(ConsumerSession.NO_TIME_OUT))).isEqualTo("c");
     }
 
     @Test
     void whatFailedDoesNotComeAgain() {
-        DeliverySession line = open("").openSession();
+        ConsumerSession line = open("").openSession();
         live.stream().update("a", 1);
-        Delivery a = Objects.requireNonNull(line.receiveNow());
+        Delivery a = Objects.requireNonNull(new SynchronousReceiver(line).receiveNow());
 
-        line.release(a);
+        line.apply(a, DeliveryAction.FAIL);
 
-        assertThat(line.receiveNow()).isNull();
+        assertThat(new SynchronousReceiver(line).receiveNow()).isNull();
     }
 
     @Test
     void whoReturnsGoesOnBehindWhatWasPresented() {
         LiveFlow flow = open("");
-        DeliverySession line = flow.openSession();
+        ConsumerSession line = flow.openSession();
         live.stream().add(new LiveEvent.Begun(0));
         live.stream().update("a", 1);
         live.stream().update("b", 2);
         live.stream().update("c", 3);
-        Delivery a = Objects.requireNonNull(line.takeNow());
-        Delivery b = Objects.requireNonNull(line.takeNow());
+        Delivery a = Objects.requireNonNull(line.takeNow(ConsumerSession.NO_TIME_OUT));
+        Delivery b = Objects.requireNonNull(line.takeNow(ConsumerSession.NO_TIME_OUT));
         line.present(b);
-        line.giveBack(Objects.requireNonNull(line.takeNow()));
+        line.apply(Objects.requireNonNull(line.takeNow(ConsumerSession.NO_TIME_OUT)), DeliveryAction.RELEASE);
         flow.close();
 
         open("").close();
@@ -196,7 +199,7 @@ class LiveFlowTest {
     void whoGotNowhereBeginsAnew() {
         LiveFlow flow = open("");
         live.stream().received(LiveMessageType.SNAPSHOT, "a", 1, 0);
-        flow.openSession().receiveNow();
+        new SynchronousReceiver(flow.openSession()).receiveNow();
         flow.close();
 
         open("");
@@ -207,31 +210,31 @@ class LiveFlowTest {
     @Test
     void oneThatTheBrokerEndedAsTooSlowRecoversByItself() {
         LiveFlow flow = open("");
-        DeliverySession line = flow.openSession();
+        ConsumerSession line = flow.openSession();
         live.stream().update("a", 1);
         live.stream().end("too slow");
 
-        assertThat(text(line.receiveNow())).isEqualTo("a");
-        assertThat(line.receiveNow()).isNull();
+        assertThat(text(new SynchronousReceiver(line).receiveNow())).isEqualTo("a");
+        assertThat(new SynchronousReceiver(line).receiveNow()).isNull();
         assertThat(lastStart()).isEqualTo(new LiveStart.AfterMessage(1));
         live.stream().received(LiveMessageType.RECOVERED, "b", 2, 0);
         live.stream().add(new LiveEvent.Recovered(true));
 
-        assertThat(text(line.receiveNow())).isEqualTo("b");
-        assertThat(flow.endReason()).isEmpty();
+        assertThat(text(new SynchronousReceiver(line).receiveNow())).isEqualTo("b");
+        assertThat(flow.end()).isEmpty();
     }
 
     @Test
     void whatAnotherSessionHasInHandIsNotRecovered() {
         LiveFlow flow = open("");
-        DeliverySession one = flow.openSession();
+        ConsumerSession one = flow.openSession();
         live.stream().update("a", 1);
         live.stream().update("b", 2);
         live.stream().end("too slow");
-        Objects.requireNonNull(one.takeNow());
-        Objects.requireNonNull(one.takeNow());
+        Objects.requireNonNull(one.takeNow(ConsumerSession.NO_TIME_OUT));
+        Objects.requireNonNull(one.takeNow(ConsumerSession.NO_TIME_OUT));
 
-        assertThat(flow.openSession().takeNow()).isNull();
+        assertThat(flow.openSession().takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
 
         assertThat(lastStart()).isEqualTo(new LiveStart.AfterMessage(2));
         flow.close();
@@ -241,7 +244,7 @@ class LiveFlowTest {
 
     @Test
     void howARecoveryEndedIsToldWithTheNextMessageOnly() {
-        DeliverySession line = open("").openSession();
+        ConsumerSession line = open("").openSession();
         live.stream().received(LiveMessageType.SNAPSHOT, "a", 1, 0);
         live.stream().add(new LiveEvent.Recovered(false));
         live.stream().add(new LiveEvent.Begun(1));
@@ -250,7 +253,7 @@ class LiveFlowTest {
 
         List<@Nullable Boolean> told = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            told.add(((LiveDelivery) Objects.requireNonNull(line.receiveNow())).recovered());
+            told.add(((LiveDelivery) Objects.requireNonNull(new SynchronousReceiver(line).receiveNow())).recovered());
         }
 
         assertThat(told).containsExactly(null, false, null);
@@ -259,19 +262,19 @@ class LiveFlowTest {
     @Test
     void oneThatCantRecoverHasEnded() {
         LiveFlow flow = open("");
-        DeliverySession line = flow.openSession();
+        ConsumerSession line = flow.openSession();
         List<String> woken = new ArrayList<>();
         live.stream().update("a", 1);
-        assertThat(text(line.takeNow())).isEqualTo("a");
-        assertThat(line.takeNow()).isNull();
+        assertThat(text(line.takeNow(ConsumerSession.NO_TIME_OUT))).isEqualTo("a");
+        assertThat(line.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
         line.whenAvailable(() -> woken.add("end"));
         live.down();
 
         live.stream().end("VPN steps down");
         assertThat(woken).containsExactly("end");
 
-        assertThat(line.takeNow()).isNull();
-        assertThat(flow.endReason()).contains("VPN steps down").contains("not served");
+        assertThat(line.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
+        assertThat(flow.end().orElseThrow().reason()).contains("VPN steps down").contains("not served");
         line.whenAvailable(() -> woken.add("at once"));
         assertThat(woken).containsExactly("end", "at once");
     }
@@ -279,27 +282,28 @@ class LiveFlowTest {
     @Test
     void oneThatGetsNothingFromAnySubscriptionDoesNotSubscribeForEver() {
         LiveFlow flow = open("");
-        DeliverySession line = flow.openSession();
+        ConsumerSession line = flow.openSession();
 
         live.stream().end("refused");
 
-        assertThat(line.takeNow()).isNull();
-        assertThat(flow.endReason()).isEqualTo("refused");
+        assertThat(line.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
+        assertThat(flow.end().orElseThrow().reason()).isEqualTo("refused");
         assertThat(live.requests()).hasSize(1);
     }
 
     @Test
     void closedItGivesNothingMoreAndItsReceiversCome() throws Exception {
         LiveFlow flow = open("");
-        DeliverySession line = flow.openSession();
-        CompletableFuture<String> waiting = CompletableFuture.supplyAsync(() -> text(line.receive(LONG)));
+        ConsumerSession line = flow.openSession();
+        CompletableFuture<String> waiting =
+                CompletableFuture.supplyAsync(() -> text(new SynchronousReceiver(line).receive(LONG)));
 
         flow.close();
 
         assertThat(waiting.get(10, TimeUnit.SECONDS)).isEqualTo("none");
         assertThat(live.stream().isClosed()).isTrue();
         live.stream().update("a", 1);
-        assertThat(line.receiveNow()).isNull();
+        assertThat(new SynchronousReceiver(line).receiveNow()).isNull();
     }
 
     @Test

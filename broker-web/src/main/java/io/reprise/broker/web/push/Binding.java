@@ -1,10 +1,7 @@
 package io.reprise.broker.web.push;
 
-import io.reprise.broker.model.consumer.DeliveryHandler;
-import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
@@ -14,6 +11,10 @@ import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.push.QueueBindingAttributes;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerHandler;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.model.spi.consumer.WaitPolicy;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -23,15 +24,15 @@ import org.jspecify.annotations.Nullable;
  * A queue that messages are taken from: one flow with one receiver, bound again when the broker has ended it and nothing of it is being
  * posted any more. One thread at a time, but {@link #end}, which any thread may call.
  */
-final class Binding implements DeliveryHandler {
+final class Binding implements ConsumerHandler {
     private static final System.Logger LOG = SafeLogger.of(Binding.class);
 
     private final ObjectView view;
     private final String clientName;
     private final PushServices services;
     private final PushFigures figures;
-    private volatile @Nullable Flow flow;
-    private volatile @Nullable Receiver receiver;
+    private volatile @Nullable ConsumerFlow flow;
+    private volatile @Nullable CreditReceiver receiver;
     private boolean bound;
     private @Nullable Delivery ready;
     private String lastReason = "";
@@ -76,12 +77,13 @@ final class Binding implements DeliveryHandler {
         end();
         try {
             VpnSpi vpn = broker.routing().open(caller);
-            Flow made = broker.redelivery()
+            ConsumerFlow made = broker.redelivery()
                     .bindFlow(
                             caller,
                             new BindRequest(EndpointKind.QUEUE, view.name().name(), clientName));
             flow = made;
-            receiver = Receiver.open(vpn, made, task -> executor.execute(() -> wake(task)), this);
+            receiver = CreditReceiver.of(
+                    vpn, made, made.openSession(), task -> executor.execute(() -> wake(task)), this, WaitPolicy.NONE);
             bound = true;
             lastReason = "";
             figures.up();
@@ -123,6 +125,9 @@ final class Binding implements DeliveryHandler {
     }
 
     @Override
+    public void onIdle() {}
+
+    @Override
     public void onEnd(FlowEnd end) {
         lost(end.reason());
     }
@@ -132,7 +137,7 @@ final class Binding implements DeliveryHandler {
         lost(String.valueOf(cause.getMessage()));
     }
 
-    Receiver receiver() {
+    CreditReceiver receiver() {
         return Objects.requireNonNull(receiver);
     }
 
@@ -140,7 +145,7 @@ final class Binding implements DeliveryHandler {
     void close() {
         bound = false;
         figures.off();
-        Flow open = flow;
+        ConsumerFlow open = flow;
         if (open != null) {
             open.close();
         }
@@ -148,8 +153,8 @@ final class Binding implements DeliveryHandler {
 
     /** The end: what is being posted returns, counted. */
     void end() {
-        Flow openFlow = flow;
-        Receiver open = receiver;
+        ConsumerFlow openFlow = flow;
+        CreditReceiver open = receiver;
         if (openFlow != null) {
             openFlow.close();
         }

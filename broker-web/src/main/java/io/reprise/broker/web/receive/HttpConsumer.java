@@ -1,10 +1,7 @@
 package io.reprise.broker.web.receive;
 
-import io.reprise.broker.model.consumer.DeliveryHandler;
 import io.reprise.broker.model.consumer.Outcome;
-import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -13,6 +10,11 @@ import io.reprise.broker.model.memory.MemoryAccount;
 import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerHandler;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.model.spi.consumer.DeliverySettler;
+import io.reprise.broker.model.spi.consumer.WaitPolicy;
 import io.reprise.broker.web.settings.WebSettings;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -20,7 +22,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * waits holds no thread. Of several receives at a time the newest waits; the others are answered without messages, as their callers have
  * most likely gone. Thread-safe.
  */
-final class HttpConsumer implements DeliveryHandler {
+final class HttpConsumer implements ConsumerHandler {
     private static final System.Logger LOG = SafeLogger.of(HttpConsumer.class);
 
     /** A response is built in memory, which briefly takes several times its size. */
@@ -37,8 +38,8 @@ final class HttpConsumer implements DeliveryHandler {
 
     private final ConsumerKey key;
     private final long idleMillis;
-    private final Flow flow;
-    private final Receiver receiver;
+    private final ConsumerFlow flow;
+    private final CreditReceiver receiver;
     private final HeldMessages held;
     private final MemoryBudget budget;
     private final MemoryAccount memory;
@@ -60,12 +61,7 @@ final class HttpConsumer implements DeliveryHandler {
     /** What all consumers of a broker share. */
     record Services(WebSettings limits, MemoryBudget budget, Executor executor, InstantSource clock) {}
 
-    HttpConsumer(
-            ConsumerKey key,
-            ConsumerOptions options,
-            Flow flow,
-            Function<DeliveryHandler, Receiver> opener,
-            Services services) {
+    HttpConsumer(ConsumerKey key, ConsumerOptions options, ConsumerFlow flow, DeliverySettler vpn, Services services) {
         WebSettings limits = services.limits();
         this.key = key;
         this.idleMillis = options.idleTimeout().toMillis();
@@ -79,7 +75,8 @@ final class HttpConsumer implements DeliveryHandler {
 
         this.clock = services.clock();
         this.lastCalledMillis = clock.millis();
-        this.receiver = opener.apply(this);
+        this.receiver = CreditReceiver.of(
+                vpn, flow, flow.openSession(), services.executor(), this, WaitPolicy.until(this::isOverdue));
     }
 
     ConsumerKey key() {
@@ -133,8 +130,7 @@ final class HttpConsumer implements DeliveryHandler {
     }
 
     /** A receive without a waiting time searches the whole backlog. */
-    @Override
-    public boolean isOverdue() {
+    boolean isOverdue() {
         return hasPassedDeadline(Receive::waits);
     }
 
@@ -147,14 +143,16 @@ final class HttpConsumer implements DeliveryHandler {
     private void request() {
         takeIfFlowEnded()
                 .forEach(receive -> receive.refuse(new BrokerException(
-                        ErrorCode.CONSUMER_ENDED, "consumer " + key.id() + " was ended: " + flow.endReason())));
+                        ErrorCode.CONSUMER_ENDED,
+                        "consumer " + key.id() + " was ended: "
+                                + flow.end().map(FlowEnd::reason).orElse(""))));
         if (!isWaiting()) {
             return;
         }
         if (hasRoom()) {
             receiver.addCredit(1);
         } else {
-            receiver.drain();
+            receiver.drain(this::onDrained);
         }
     }
 
@@ -195,8 +193,7 @@ final class HttpConsumer implements DeliveryHandler {
         }
     }
 
-    @Override
-    public void onDrained(int unusedCredit) {
+    private void onDrained(int unusedCredit) {
         if (!hasRoom()) {
             onIdle();
         } else {

@@ -1,14 +1,13 @@
 package io.reprise.broker.web.receive;
 
-import io.reprise.broker.model.consumer.Receiver;
-import io.reprise.broker.model.consumer.Settler;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.settings.Attribute;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.DeliverySettler;
 import io.reprise.broker.web.settings.WebSettings;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -60,16 +59,17 @@ final class HttpConsumers {
      * @param bind binds it
      * @throws BrokerException as binding does, TOO_MANY_CONSUMERS, or VPN_DOWN while the application stops; then there is none
      */
-    HttpConsumer open(ConsumerKey key, ConsumerOptions options, Settler vpn, MemoryBudget budget, Supplier<Flow> bind) {
+    HttpConsumer open(
+            ConsumerKey key,
+            ConsumerOptions options,
+            DeliverySettler vpn,
+            MemoryBudget budget,
+            Supplier<ConsumerFlow> bind) {
         requireRoom(key);
-        Flow flow = bind.get();
+        ConsumerFlow flow = bind.get();
         try {
             HttpConsumer made = new HttpConsumer(
-                    key,
-                    options,
-                    flow,
-                    handler -> Receiver.open(vpn, flow, executor, handler),
-                    new HttpConsumer.Services(limits, budget, executor, clock));
+                    key, options, flow, vpn, new HttpConsumer.Services(limits, budget, executor, clock));
             add(key, made);
             return made;
         } catch (RuntimeException refused) {

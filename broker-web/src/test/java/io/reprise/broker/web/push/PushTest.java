@@ -3,7 +3,6 @@ package io.reprise.broker.web.push;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.memory.MemoryBudget;
@@ -13,6 +12,7 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.MemoryShortage;
 import io.reprise.broker.web.request.PayloadType;
@@ -372,14 +372,14 @@ class PushTest extends PushStage {
 
     @Test
     void whatTheLogCanNotSayIsPresentedIsNotPosted() {
-        engine.spy().refuse(DeliverySession.class, "present", ErrorCode.DATABASE_UNAVAILABLE);
+        engine.spy().refuse(ConsumerSession.class, "present", ErrorCode.DATABASE_UNAVAILABLE);
         queue.put(text("one"));
         configure(hook.port(), Map.of());
         start("127.0.0.1");
         eventually(() -> settled().contains("returned 1"));
         assertThat(hook.requests()).isEmpty();
 
-        engine.spy().restore(DeliverySession.class, "present");
+        engine.spy().restore(ConsumerSession.class, "present");
         tick();
 
         eventually(() -> settled().contains("accepted 1"));

@@ -2,18 +2,20 @@ package io.reprise.broker.web.receive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.RedeliverySpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.TestEngine;
@@ -109,8 +111,8 @@ class HttpConsumersTest {
         List<Held> answered = new ArrayList<>();
         List<Held> earlier = new ArrayList<>();
         // An earlier receive takes the only slot after this one was admitted.
-        engine.spy().intercept(DeliverySession.class, "present", call -> {
-            engine.spy().restore(DeliverySession.class, "present");
+        engine.spy().intercept(ConsumerSession.class, "present", call -> {
+            engine.spy().restore(ConsumerSession.class, "present");
             consumer.receive(receive(answered::addAll));
             return call.proceed();
         });
@@ -119,11 +121,18 @@ class HttpConsumersTest {
         tasks.remove().run();
         tasks.remove().run();
 
-        assertThat(engine.spy().calls(DeliverySession.class, "whenAvailable")).isEmpty();
+        assertThat(engine.spy().calls(ConsumerSession.class, "whenAvailable")).isEmpty();
         assertThat(tasks).isEmpty();
         assertThat(answered).isEmpty();
 
         consumer.notReached(earlier);
+        // If the presentation was already marked in the log, the release takes a commit.
+        await().until(() -> engine.vpn()
+                        .messages(EndpointKind.QUEUE, "q")
+                        .after(0, 1)
+                        .get(0)
+                        .state()
+                == MessageState.FREE);
         tasks.remove().run();
 
         assertThat(answered).extracting(held -> held.delivery().msgId()).containsExactly(1L);
@@ -179,7 +188,7 @@ class HttpConsumersTest {
         assertThatExceptionOfType(BrokerException.class)
                 .isThrownBy(() -> consumers.open(
                         key, OPTIONS, engine.observed().vpn("default"), MemoryBudget.of(engine.broker()), () -> {
-                            Flow bound = redelivery.bindFlow(
+                            ConsumerFlow bound = redelivery.bindFlow(
                                     Caller.management("default"), new BindRequest(EndpointKind.QUEUE, "q", "client"));
                             consumers.stop();
                             return bound;

@@ -7,7 +7,6 @@ import static io.reprise.broker.web.receive.ReceivingClient.only;
 import static io.reprise.broker.web.receive.ReceivingClient.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.BodyKind;
@@ -17,6 +16,7 @@ import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.message.TypedValues;
 import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
@@ -247,7 +247,7 @@ class ReceiveTest {
     void passesOnWhyTheMessagesCanNotBeRead() {
         ReceivingClient client = client();
         put(server, "a");
-        server.spy().refuse(DeliverySession.class, "takeNow", ErrorCode.DATABASE_UNAVAILABLE);
+        server.spy().refuse(ConsumerSession.class, "takeNow", ErrorCode.DATABASE_UNAVAILABLE);
 
         Answer answer = client.receive("{}");
 

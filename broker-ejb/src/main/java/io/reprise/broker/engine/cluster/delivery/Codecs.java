@@ -14,6 +14,8 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.spi.QueueChange;
+import io.reprise.broker.model.spi.consumer.ConnectionEnd;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 
 /** The encodings that both ends of a link use. */
 final class Codecs {
@@ -30,6 +32,7 @@ final class Codecs {
     static final ValueCodec<Boolean> FLAG = ValueCodec.of(Boolean.class);
     static final ValueCodec<ConnectionEnd> CONNECTION_END = ValueCodec.of(ConnectionEnd.class);
     static final ValueCodec<QueueChange> QUEUE_CHANGE = ValueCodec.of(QueueChange.class);
+    static final DeliveryAction[] ACTIONS = DeliveryAction.values();
     static final byte[] EMPTY = {};
 
     private Codecs() {}

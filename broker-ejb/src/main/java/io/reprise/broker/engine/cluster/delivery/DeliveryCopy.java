@@ -11,15 +11,15 @@ import io.reprise.broker.model.publish.PendingOutcome;
 
 /** A delivery at the consumer's node. Its handle is the owner's token; its own token is unique in this JVM. Immutable. */
 final class DeliveryCopy extends MessageCopy implements LinkedDelivery {
-    private final LinkedConsumer consumer;
+    private final LinkedSession session;
     private final long token;
     private final long handle;
     private final int replay;
     private final boolean doubted;
 
-    DeliveryCopy(LinkedConsumer consumer, long token, WireReader in) {
+    DeliveryCopy(LinkedSession session, long token, WireReader in) {
         super(in);
-        this.consumer = consumer;
+        this.session = session;
         this.token = token;
         handle = in.readVarLong();
         replay = in.readVarInt();
@@ -28,7 +28,7 @@ final class DeliveryCopy extends MessageCopy implements LinkedDelivery {
 
     private DeliveryCopy(DeliveryCopy original) {
         super(original);
-        consumer = original.consumer;
+        session = original.session;
         token = original.token;
         handle = original.handle;
         replay = original.replay;
@@ -62,7 +62,7 @@ final class DeliveryCopy extends MessageCopy implements LinkedDelivery {
 
     @Override
     public Link link() {
-        return consumer.owner.link();
+        return session.owner.link();
     }
 
     @Override
@@ -72,23 +72,23 @@ final class DeliveryCopy extends MessageCopy implements LinkedDelivery {
 
     @Override
     public void recordFailure(DeliveryFailure failure) {
-        consumer.owner.send(Codecs.FAILURE.write(Command.RECORD_FAILURE.to(handle), failure));
+        session.owner.send(Codecs.FAILURE.write(Command.RECORD_FAILURE.to(handle), failure));
     }
 
     @Override
     public PendingOutcome fail() {
-        return consumer.returnToOwner(token, Command.FAIL);
+        return session.fail(token, Command.FAIL);
     }
 
     @Override
     public PendingOutcome reject() {
-        return consumer.returnToOwner(token, Command.REJECT);
+        return session.fail(token, Command.REJECT);
     }
 
     @Override
     public void acknowledged(CommitOutcome outcome) {
         if (outcome instanceof CommitOutcome.Stored) {
-            consumer.acknowledged(token);
+            session.acknowledged(token);
         }
     }
 

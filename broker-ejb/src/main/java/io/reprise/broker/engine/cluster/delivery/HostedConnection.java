@@ -1,24 +1,27 @@
 package io.reprise.broker.engine.cluster.delivery;
 
-import io.reprise.broker.model.consumer.RemoteConnection;
+import io.reprise.broker.engine.cluster.Link;
+import io.reprise.broker.engine.deliver.EngineConnection;
+import io.reprise.broker.model.spi.consumer.ConnectionEnd;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 
 /**
  * The engine's side of an AMQP or MQTT connection to another node.
  *
- * @param tasks runs the handlers of its receivers
- * @param enlisted the deliveries in unfinished transactions by handle, which outlive their receivers
+ * @param reads where its sessions take messages, while the link has room for them
+ * @param enlisted the deliveries in unfinished transactions by handle, which outlive their sessions
  */
-record HostedConnection(RemoteConnection engine, TaskQueue tasks, Map<Long, HostedReceiver> enlisted) {
-    static HostedConnection open(HostedFlow flow) {
-        TaskQueue tasks = new TaskQueue(flow.link());
+record HostedConnection(EngineConnection engine, Executor reads, Map<Long, HostedSession> enlisted) {
+
+    static HostedConnection open(Link link) {
         return new HostedConnection(
-                flow.vpn().openRemoteConnection(flow.link().whenRoom(tasks)), tasks, new ConcurrentHashMap<>());
+                new EngineConnection(), link.whenRoom(new TaskQueue(link)), new ConcurrentHashMap<>());
     }
 
     void end(ConnectionEnd how) {
-        how.apply(engine);
-        enlisted.forEach((handle, receiver) -> receiver.remove(handle));
+        engine.end(how);
+        enlisted.forEach((handle, session) -> session.remove(handle));
     }
 }

@@ -2,9 +2,9 @@ package io.reprise.broker.engine.cluster.delivery;
 
 import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.ServiceId;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 
 /**
  * A flow that the owner has bound for another node.
@@ -12,7 +12,7 @@ import io.reprise.broker.model.spi.VpnSpi;
  * @param vpn stores the flow's failed attempts
  * @param reads where its sessions take messages, which may wait for the database
  */
-record HostedFlow(Link link, long id, Flow flow, VpnSpi vpn, TaskQueue reads) {
+record HostedFlow(Link link, long id, ConsumerFlow flow, VpnSpi vpn, TaskQueue reads) {
     void reportIfEnded() {
         flow.end().ifPresent(this::reportEnd);
     }

@@ -19,6 +19,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConnectionEnd;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.Map;
 import java.util.Optional;
@@ -32,11 +33,11 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
     private final HostedLocks locks;
     private final HostedResources<HostedFlow> flows =
             new HostedResources<>(hosted -> hosted.flow().close());
-    private final HostedResources<HostedConsumer> consumers = new HostedResources<>(HostedConsumer::close);
+    private final HostedResources<HostedSession> sessions = new HostedResources<>(HostedSession::close);
     private final HostedResources<TemporaryEndpoint> temporaries = new HostedResources<>(TemporaryEndpoint::close);
     private final HostedResources<Browse> browsers = new HostedResources<>(browser -> {});
     private final Map<Long, HostedConnection> connections = new ConcurrentHashMap<>();
-    private final Map<Long, HostedConsumer> byHandle = new ConcurrentHashMap<>();
+    private final Map<Long, HostedSession> byHandle = new ConcurrentHashMap<>();
 
     HostedNode(Link link, BrokerSpi broker) {
         this.link = link;
@@ -52,21 +53,21 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
 
     private void run(Command command, long id, WireReader frame) {
         switch (command) {
-            case CREDIT -> consumers.find(id).ifPresent(consumer -> consumer.credit(frame));
-            case REVOKE -> consumers.find(id).ifPresent(consumer -> consumer.revoke(frame.readVarLong()));
-            case JOIN_BATCH -> session(id).ifPresent(session -> session.joinBatch(id, frame.readVarLong()));
-            case PRESENT, BEGIN_BATCH, RELEASE, ENLIST, WITHHOLD, EXEMPT ->
-                holder(id).ifPresent(consumer -> consumer.handle(command, id));
+            case CREDIT -> sessions.find(id).ifPresent(session -> session.credit(frame));
+            case REVOKE -> sessions.find(id).ifPresent(session -> session.revoke(frame.readVarLong()));
+            case JOIN_BATCH -> holder(id).ifPresent(session -> session.joinBatch(id, frame.readVarLong()));
+            case PRESENT, BEGIN_BATCH -> present(command, id);
+            case APPLY -> holder(id).ifPresent(session -> session.apply(id, Codecs.constant(Codecs.ACTIONS, frame)));
             case RECORD_FAILURE ->
                 holder(id)
-                        .map(consumer -> consumer.find(id))
+                        .map(session -> session.find(id))
                         .ifPresent(delivery -> delivery.recordFailure(Codecs.FAILURE.read(frame)));
             case OPEN_SESSION -> openSession(flows.require(id), frame.readVarLong());
             case ATTACH -> flows.find(id).ifPresent(flow -> attach(flow, frame.readVarLong(), frame.readVarLong()));
             case END_CONNECTION ->
                 Optional.ofNullable(connections.remove(id))
                         .ifPresent(connection -> connection.end(Codecs.CONNECTION_END.read(frame)));
-            case CLOSE_SESSION -> consumers.release(id);
+            case CLOSE_SESSION -> sessions.release(id);
             case UNBIND -> flows.release(id);
             case UNLOCK -> locks.unlock(id);
             case CLOSE_BROWSER -> browsers.release(id);
@@ -100,12 +101,7 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
     private byte[] runBlocking(Command command, long id, WireReader frame) {
         WireWriter answer = new WireWriter(32);
         switch (command) {
-            case PRESENT, BEGIN_BATCH ->
-                Codecs.FLAG.write(
-                        answer,
-                        session(id)
-                                .map(session -> session.present(id, command == Command.BEGIN_BATCH))
-                                .orElse(false));
+            case PRESENT, BEGIN_BATCH -> Codecs.FLAG.write(answer, present(command, id));
             case BIND -> bind(id, CallerCodec.read(frame, link), Codecs.BIND.read(frame));
             case START_REPLAY ->
                 Codecs.RANGE.writeNullable(
@@ -146,39 +142,38 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
 
     private void openSession(HostedFlow flow, long id) {
         flow.reportIfEnded();
-        consumers.add(id, new HostedSession(flow, id, byHandle));
+        sessions.add(id, new HostedSession(flow, id, byHandle, null));
     }
 
     private void attach(HostedFlow flow, long id, long connectionId) {
         try {
-            consumers.add(
+            sessions.add(
                     id,
-                    new HostedReceiver(
+                    new HostedSession(
                             flow,
                             id,
                             byHandle,
-                            connections.computeIfAbsent(connectionId, first -> HostedConnection.open(flow))));
+                            connections.computeIfAbsent(connectionId, first -> HostedConnection.open(link))));
         } catch (BrokerException e) {
             flow.reportEnd(flow.flow().end().orElse(new FlowEnd(e.code(), String.valueOf(e.getMessage()))));
         }
     }
 
     private PendingOutcome fail(long handle, boolean reject) {
-        HostedConsumer consumer = byHandle.get(handle);
-        Delivery delivery = consumer == null ? null : consumer.remove(handle);
-        if (consumer == null || delivery == null) {
+        HostedSession session = byHandle.get(handle);
+        Delivery delivery = session == null ? null : session.remove(handle);
+        if (session == null || delivery == null) {
             return PendingOutcome.done();
         }
-        return reject
-                ? consumer.flow.vpn().reject(delivery)
-                : consumer.flow.vpn().fail(delivery);
+        return reject ? session.flow.vpn().reject(delivery) : session.flow.vpn().fail(delivery);
     }
 
-    private Optional<HostedSession> session(long handle) {
-        return holder(handle).map(HostedSession.class::cast);
+    private boolean present(Command how, long handle) {
+        HostedSession session = byHandle.get(handle);
+        return session != null && session.present(handle, how == Command.BEGIN_BATCH);
     }
 
-    private Optional<HostedConsumer> holder(long handle) {
+    private Optional<HostedSession> holder(long handle) {
         return Optional.ofNullable(byHandle.get(handle));
     }
 
@@ -187,27 +182,22 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
         if (handle == Delivery.NO_TOKEN) {
             return new Fence(handle);
         }
-        return holder(handle).map(consumer -> consumer.acknowledging(handle)).orElse(null);
+        return holder(handle).map(session -> session.acknowledging(handle)).orElse(null);
     }
 
     @Override
     public void acknowledged(long handle, CommitOutcome outcome) {
         if (outcome instanceof CommitOutcome.Stored) {
-            holder(handle).ifPresent(consumer -> consumer.remove(handle));
+            holder(handle).ifPresent(session -> session.remove(handle));
         }
     }
 
     /** Deliveries return before their flows close, so that a standby consumer gets them in order. */
     @Override
     public void ended(String reason) {
-        consumers.forEach(consumer -> {
-            consumer.stopSending();
-            if (consumer instanceof HostedSession session) {
-                session.suspectUnsettled();
-            }
-        });
+        sessions.forEach(HostedSession::linkEnded);
         connections.values().forEach(connection -> connection.end(ConnectionEnd.ABORTED));
-        consumers.close();
+        sessions.close();
         flows.close();
         browsers.close();
         temporaries.close();

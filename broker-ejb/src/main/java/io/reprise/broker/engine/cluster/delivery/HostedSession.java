@@ -1,74 +1,122 @@
 package io.reprise.broker.engine.cluster.delivery;
 
-import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.message.MalformedWireException;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.RemoteSession;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** Serves a {@link LinkedSession} from a session of the engine. */
-final class HostedSession extends HostedConsumer {
-    private final DeliverySession session;
+/**
+ * Serves a {@link LinkedSession} from a session of the engine. It is the owner's half of the credit protocol that {@link SessionInbox}
+ * describes. Guarded by its monitor, which is not held during reads.
+ */
+final class HostedSession {
 
-    HostedSession(HostedFlow flow, long id, Map<Long, HostedConsumer> byHandle) {
-        super(flow, id, byHandle);
-        session = flow.flow().openSession();
+    /** Sending pauses when the consumer has not taken this much. */
+    private static final int WINDOW_BYTES = 192 * 1024;
+
+    final HostedFlow flow;
+    private final long id;
+    private final Map<Long, HostedSession> byHandle;
+
+    /** Null for a consumer in the other node's own process. */
+    private final @Nullable HostedConnection connection;
+
+    private final ConsumerSession session;
+    private final Map<Long, Delivery> unsettled = new HashMap<>();
+    private final Deque<Sent> untaken = new ArrayDeque<>(2);
+    private long untakenBytes;
+    private volatile long generation;
+    private long sent;
+    private long limit;
+    private boolean drain;
+    private boolean ahead;
+    private boolean idleReported;
+
+    private record Sent(long sequence, long handle, int sizeBytes) {}
+
+    /** @param byHandle the link's index of unsettled deliveries, which this keeps up to date */
+    HostedSession(HostedFlow flow, long id, Map<Long, HostedSession> byHandle, @Nullable HostedConnection connection) {
+        this.flow = flow;
+        this.id = id;
+        this.byHandle = byHandle;
+        this.connection = connection;
+        session = connection == null
+                ? flow.flow().openSession()
+                : connection.engine().openSession(flow.flow());
         session.whenClosed(flow::reportIfEnded);
     }
 
-    @Override
-    void resume() {
-        flow.reads().execute(this::sendAvailable);
+    synchronized void credit(WireReader frame) {
+        long taken = frame.readVarLong();
+        confirm(taken);
+        limit = taken + frame.readVarInt();
+        draining(Codecs.FLAG.read(frame));
+        ahead = Codecs.FLAG.read(frame);
+        resume();
     }
 
-    @Override
-    void pause() {
+    synchronized void revoke(long taken) {
+        confirm(taken);
+        stopSending();
+        untaken.forEach(each -> apply(each.handle(), DeliveryAction.RELEASE));
+        confirm(sent);
+        sent = taken;
+    }
+
+    private void stopSending() {
+        generation++;
+        ahead = false;
+        idleReported = false;
+        lapse();
+    }
+
+    private void lapse() {
+        limit = 0;
+        draining(false);
         session.cancelWait();
     }
 
-    private void sendAvailable() {
-        long generation;
-        boolean drain;
-        do {
-            synchronized (this) {
-                if (!maySend()) {
-                    if (hasCredit() && isDraining()) {
-                        drained(); // the window is full, and the consumer polls again
-                    }
-                    return;
-                }
-                generation = generation();
-                drain = isDraining();
-            }
-        } while (sendNext(generation, drain));
+    private void draining(boolean now) {
+        drain = now;
+        if (session instanceof RemoteSession remote) {
+            remote.request((int) Math.max(0, limit - sent), now);
+        }
     }
 
-    private boolean sendNext(long generation, boolean drain) {
-        Delivery next;
-        try {
-            next = session.takeNow(() -> generation != generation());
-        } catch (RuntimeException e) {
-            ifCurrent(generation, () -> {
-                lapse();
-                reportFailure(e, generation);
-            });
-            return false;
+    private void confirm(long taken) {
+        while (!untaken.isEmpty() && untaken.element().sequence() <= taken) {
+            untakenBytes -= untaken.remove().sizeBytes();
         }
-        if (next != null) {
-            send(next, generation);
-        } else if (flow.flow().end().isPresent()) {
-            flow.reportIfEnded();
-        } else if (drain) {
-            ifCurrent(generation, this::drained);
-        } else {
-            ifCurrent(generation, () -> session.whenAvailable(this::available));
-        }
-        return next != null;
     }
 
-    private void drained() {
-        lapse();
-        report(Notice.DRAINED, generation());
+    /** Returns a delivery that a unit acknowledges. The next message is read and sent while that unit is being committed. */
+    synchronized @Nullable Delivery acknowledging(long handle) {
+        if (ahead && sent >= limit && !untaken.isEmpty() && untaken.getLast().handle() == handle) {
+            confirm(sent);
+            limit = sent + 1;
+            draining(false);
+            resume();
+        }
+        return find(handle);
+    }
+
+    private boolean maySend() {
+        return sent < limit && untakenBytes < WINDOW_BYTES;
+    }
+
+    private void resume() {
+        (connection == null ? flow.reads() : connection.reads()).execute(this::sendAvailable);
     }
 
     /** The engine wakes one session per message, so an unused wake-up is passed on. */
@@ -76,47 +124,149 @@ final class HostedSession extends HostedConsumer {
         if (maySend()) {
             resume();
         } else {
-            pause();
+            session.cancelWait();
         }
     }
 
-    private synchronized void ifCurrent(long generation, Runnable action) {
-        if (generation == generation()) {
+    private void sendAvailable() {
+        long current;
+        boolean draining;
+        do {
+            synchronized (this) {
+                if (!maySend()) {
+                    // The window is full. An in-process consumer polls again; a remote one renews its credit as it
+                    // takes.
+                    if (sent < limit && drain && connection == null) {
+                        drained();
+                    }
+                    return;
+                }
+                current = generation;
+                draining = drain;
+            }
+        } while (sendNext(current, draining));
+    }
+
+    private boolean sendNext(long current, boolean draining) {
+        Delivery next;
+        try {
+            next = session.takeNow(() -> current != generation);
+        } catch (RuntimeException e) {
+            ifCurrent(current, () -> readFailed(e));
+            return false;
+        }
+        if (next != null) {
+            send(next, current);
+        } else if (flow.flow().end().isPresent()) {
+            flow.reportIfEnded();
+        } else {
+            ifCurrent(current, draining ? this::drained : this::idle);
+        }
+        return next != null;
+    }
+
+    private synchronized void ifCurrent(long current, Runnable action) {
+        if (current == generation) {
             action.run();
         }
     }
 
-    /** Waits for the delivery's mark. */
+    /** Sends a delivery, or releases it if its credit was revoked while it was read. */
+    private void send(Delivery delivery, long current) {
+        byte[] frame = DeliveryCopy.writeDelivery(Notice.DELIVERY.to(id).writeVarLong(current), delivery)
+                .toByteArray();
+        synchronized (this) {
+            if (current != generation) {
+                session.apply(delivery, DeliveryAction.RELEASE);
+                return;
+            }
+            unsettled.put(delivery.token(), delivery.withoutContent());
+            byHandle.put(delivery.token(), this);
+            untaken.add(new Sent(++sent, delivery.token(), frame.length));
+            untakenBytes += frame.length;
+            idleReported = false;
+            flow.link().send(ServiceId.DELIVERY, frame);
+        }
+    }
+
+    private void idle() {
+        if (connection != null && !idleReported) {
+            idleReported = true;
+            report(notice(Notice.IDLE));
+        }
+        session.whenAvailable(this::available);
+    }
+
+    private void drained() {
+        lapse();
+        report(notice(Notice.DRAINED));
+    }
+
+    private void readFailed(RuntimeException cause) {
+        lapse();
+        ErrorCode code = cause instanceof BrokerException known ? known.code() : ErrorCode.INTERNAL_ERROR;
+        report(Codecs.ERROR.write(notice(Notice.READ_FAILED), code).writeString(String.valueOf(cause.getMessage())));
+    }
+
+    private WireWriter notice(Notice notice) {
+        return notice.to(id).writeVarLong(generation);
+    }
+
+    private void report(WireWriter notice) {
+        flow.link().send(ServiceId.DELIVERY, notice.toByteArray());
+    }
+
+    /** Waits for the log if the delivery needs a mark. */
     boolean present(long handle, boolean batch) {
         Delivery delivery = find(handle);
         return delivery != null && (batch ? session.beginBatch(delivery) : session.present(delivery));
     }
 
     void joinBatch(long handle, long previousHandle) {
-        if (find(handle) instanceof EngineDelivery next && find(previousHandle) instanceof EngineDelivery previous) {
-            next.joinBatch(previous);
+        Delivery next = find(handle);
+        Delivery previous = find(previousHandle);
+        if (next != null && previous != null) {
+            session.joinBatch(next, previous);
         }
     }
 
-    @Override
-    void apply(Command command, Delivery delivery) {
-        switch (command) {
-            case PRESENT -> session.present(delivery);
-            case BEGIN_BATCH -> session.beginBatch(delivery);
-            case RELEASE -> session.giveBack(delivery);
-            default -> throw new MalformedWireException(command + " does not apply to a session");
+    synchronized void apply(long handle, DeliveryAction action) {
+        Delivery delivery = action.settles() ? remove(handle) : find(handle);
+        if (delivery != null) {
+            session.apply(delivery, action);
+            if (action == DeliveryAction.ENLIST && connection != null) {
+                connection.enlisted().put(handle, this);
+            }
         }
     }
 
-    /** One of the messages may have halted the other node before its presentation was reported. */
-    synchronized void suspectUnsettled() {
-        unsettled().forEach(delivery -> ((EngineDelivery) delivery).markSuspect());
+    synchronized @Nullable Delivery find(long handle) {
+        return unsettled.get(handle);
     }
 
-    @Override
+    synchronized @Nullable Delivery remove(long handle) {
+        if (connection != null) {
+            connection.enlisted().remove(handle);
+        }
+        byHandle.remove(handle);
+        return unsettled.remove(handle);
+    }
+
+    /** An in-process consumer's message may have halted the other node before its presentation was reported. */
+    synchronized void linkEnded() {
+        stopSending();
+        if (connection == null) {
+            List.copyOf(unsettled.keySet()).forEach(handle -> apply(handle, DeliveryAction.SUSPECT));
+        }
+    }
+
     synchronized void close() {
         stopSending();
         session.close();
-        unsettled().forEach(delivery -> remove(delivery.token()));
+        for (long handle : List.copyOf(unsettled.keySet())) {
+            if (connection == null || !connection.enlisted().containsKey(handle)) {
+                remove(handle);
+            }
+        }
     }
 }

@@ -2,25 +2,25 @@ package io.reprise.broker.engine.cluster.delivery;
 
 import io.reprise.broker.engine.cluster.CallerCodec;
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A flow that is bound at the owner. It ends with its link. Thread-safe. */
-final class LinkedFlow implements Flow, LinkedOwner.Target {
+final class LinkedFlow implements ConsumerFlow, LinkedOwner.Target {
     final LinkedOwner owner;
     final long id;
     final boolean selective;
-    private final Set<LinkedConsumer> consumers = ConcurrentHashMap.newKeySet();
+    private final Set<LinkedSession> sessions = ConcurrentHashMap.newKeySet();
     private volatile Optional<FlowEnd> end = Optional.empty();
     private volatile boolean closed;
 
@@ -30,7 +30,7 @@ final class LinkedFlow implements Flow, LinkedOwner.Target {
         id = owner.nextId();
     }
 
-    static Flow bind(LinkedOwner owner, Caller caller, BindRequest request) {
+    static ConsumerFlow bind(LinkedOwner owner, Caller caller, BindRequest request) {
         LinkedFlow flow = new LinkedFlow(owner, !request.selector().isBlank());
         owner.open(Codecs.BIND.write(CallerCodec.write(Command.BIND.to(flow.id), caller), request));
         owner.register(flow.id, flow);
@@ -38,32 +38,42 @@ final class LinkedFlow implements Flow, LinkedOwner.Target {
     }
 
     @Override
-    public DeliverySession openSession() {
+    public ConsumerSession openSession() {
         requireOpen();
-        LinkedSession session = new LinkedSession(this);
+        LinkedSession session = new LinkedSession(this, false);
         owner.open(Command.OPEN_SESSION.to(id).writeVarLong(session.id));
         add(session);
         return session;
     }
 
-    void requireOpen() {
+    /** Opens a session of a remote connection, without waiting for the owner. */
+    LinkedSession attach(long connectionId) {
+        requireOpen();
+        LinkedSession session = new LinkedSession(this, true);
+        owner.send(Command.ATTACH.to(id).writeVarLong(session.id).writeVarLong(connectionId));
+        add(session);
+        return session;
+    }
+
+    private void requireOpen() {
         if (closed) {
             throw new BrokerException(
-                    end.map(FlowEnd::code).orElse(ErrorCode.NOT_ALLOWED), "The flow is closed: " + endReason());
+                    end.map(FlowEnd::code).orElse(ErrorCode.NOT_ALLOWED),
+                    "The flow is closed: " + end.map(FlowEnd::reason).orElse(""));
         }
     }
 
-    void add(LinkedConsumer consumer) {
-        owner.register(consumer.id, consumer);
-        consumers.add(consumer);
+    private void add(LinkedSession session) {
+        owner.register(session.id, session);
+        sessions.add(session);
         if (closed) {
-            consumer.stopped();
+            session.stopped();
         }
     }
 
-    void remove(LinkedConsumer consumer) {
-        consumers.remove(consumer);
-        owner.unregister(consumer.id);
+    void remove(LinkedSession session) {
+        sessions.remove(session);
+        owner.unregister(session.id);
     }
 
     boolean isClosed() {
@@ -88,11 +98,6 @@ final class LinkedFlow implements Flow, LinkedOwner.Target {
     @Override
     public Optional<FlowEnd> end() {
         return end;
-    }
-
-    @Override
-    public String endReason() {
-        return end.map(FlowEnd::reason).orElse("");
     }
 
     /** Waits for the owner, so that the endpoint is free for a consumer on any node afterwards. */
@@ -124,7 +129,7 @@ final class LinkedFlow implements Flow, LinkedOwner.Target {
             closed = true;
         }
         owner.unregister(id);
-        consumers.forEach(LinkedConsumer::stopped);
+        sessions.forEach(LinkedSession::stopped);
         return true;
     }
 }

@@ -1,21 +1,44 @@
 package io.reprise.broker.engine.cluster.delivery;
 
+import io.reprise.broker.engine.cluster.delivery.SessionInbox.Arrival;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.memory.MemoryAccount;
+import io.reprise.broker.model.memory.MemoryUse;
+import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.RemoteSession;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A session of an in-process consumer. It has credit only while the consumer waits, so prefetched messages stay at the owner. */
-final class LinkedSession extends LinkedConsumer implements DeliverySession {
+/**
+ * A session that a {@link HostedSession} serves at the owner. An in-process consumer has credit there only while it waits, so its
+ * prefetched messages stay at the owner. A remote consumer's credit is passed on by {@link #request}, and its takes never block. Guarded by
+ * its monitor.
+ */
+final class LinkedSession implements RemoteSession, LinkedOwner.Target {
+
     /** A timeout shorter than a round trip must not miss an available message. */
     private static final long MIN_POLL_NANOS = Duration.ofMillis(250).toNanos();
 
     private static final long TIMEOUT_CHECK_NANOS = Duration.ofMillis(50).toNanos();
+
+    final LinkedOwner owner;
+    final long id;
+    private final LinkedFlow flow;
+    private final boolean remote;
+    private final @Nullable MemoryAccount memory;
+    private final SessionInbox inbox;
+    private final Map<Long, DeliveryCopy> unsettled = new HashMap<>();
+    private boolean closed;
+
+    /** The notice that the latest take found. For a remote consumer, {@code DRAINED} stays until the credit is withdrawn. */
+    private @Nullable Notice answer;
 
     private @Nullable Runnable wakeUp;
     private @Nullable Runnable onClosed;
@@ -30,7 +53,7 @@ final class LinkedSession extends LinkedConsumer implements DeliverySession {
     private int batchSize;
     private int previousBatchSize;
 
-    /** What the owner is working on for this session. */
+    /** What the owner is working on for an in-process consumer. */
     private enum Request {
         NONE,
         /** It answers at once, with or without a message. */
@@ -41,8 +64,43 @@ final class LinkedSession extends LinkedConsumer implements DeliverySession {
         IMPLIED
     }
 
-    LinkedSession(LinkedFlow flow) {
-        super(flow);
+    LinkedSession(LinkedFlow flow, boolean remote) {
+        this.flow = flow;
+        this.remote = remote;
+        owner = flow.owner;
+        id = owner.nextId();
+        // The inbox counts as a cache, because the owner can take its messages back and send them again.
+        memory = remote ? owner.link().memory().open(MemoryUse.CACHE, reason -> dropInbox()) : null;
+        inbox = new SessionInbox(owner, id, memory);
+    }
+
+    private synchronized boolean isOver() {
+        return closed || flow.isClosed();
+    }
+
+    @Override
+    public synchronized void request(int credit, boolean drain) {
+        if (credit == 0) {
+            withdraw();
+        } else if (!isOver() && answer != Notice.DRAINED && !inbox.hasGranted(credit, drain)) {
+            inbox.grant(credit, drain, false);
+        }
+    }
+
+    @Override
+    public synchronized boolean isFetching(boolean drain) {
+        return answer != (drain ? Notice.DRAINED : Notice.IDLE);
+    }
+
+    /** The credit is granted again when the consumer's executor next runs, which a stalled connection delays. */
+    private void dropInbox() {
+        synchronized (this) {
+            if (inbox.isEmpty()) {
+                return;
+            }
+            withdraw();
+        }
+        wake();
     }
 
     @Override
@@ -51,27 +109,28 @@ final class LinkedSession extends LinkedConsumer implements DeliverySession {
         return true;
     }
 
-    @Override
-    public synchronized @Nullable Delivery takeNow() {
-        return request == Request.IMPLIED ? next() : poll(1);
-    }
-
     /** After a time-out the poll stays open, and its answer wakes the consumer. */
     @Override
     public synchronized @Nullable Delivery takeNow(BooleanSupplier timedOut) {
-        while (flow.selective && !isOver() && !awaitArrival(Request.POLL, System.nanoTime() + TIMEOUT_CHECK_NANOS)) {
+        if (remote) {
+            return answer == Notice.DRAINED ? null : next();
+        }
+        while (flow.selective
+                && timedOut != NO_TIME_OUT
+                && !isOver()
+                && !awaitArrival(Request.POLL, System.nanoTime() + TIMEOUT_CHECK_NANOS)) {
             if (timedOut.getAsBoolean() || Thread.currentThread().isInterrupted()) {
                 return null;
             }
         }
-        return takeNow();
+        return request == Request.IMPLIED ? next() : poll(1);
     }
 
     /** Asks for up to so many messages, and returns the first. Interrupts are restored afterwards. */
     private @Nullable Delivery poll(int messages) {
         boolean continued = request == Request.POLL && answered > 0;
         boolean interrupted = false;
-        while (!isOver() && !hasArrival()) {
+        while (!isOver() && inbox.isEmpty()) {
             ask(Request.POLL, messages);
             try {
                 wait();
@@ -105,11 +164,11 @@ final class LinkedSession extends LinkedConsumer implements DeliverySession {
 
     private boolean awaitArrival(Request wanted, long deadlineNanos) {
         try {
-            while (!isOver() && !hasArrival() && deadlineNanos - System.nanoTime() > 0) {
+            while (!isOver() && inbox.isEmpty() && deadlineNanos - System.nanoTime() > 0) {
                 ask(wanted, 1);
                 TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
             }
-            return !isOver() && hasArrival();
+            return !isOver() && !inbox.isEmpty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -126,57 +185,31 @@ final class LinkedSession extends LinkedConsumer implements DeliverySession {
             request = wanted;
             requested = messages;
             answered = 0;
-            grant(messages, wanted == Request.POLL, ahead);
+            inbox.grant(messages, wanted == Request.POLL, ahead);
         }
     }
 
     private @Nullable Delivery next() {
-        Arrival arrival = isOver() ? null : nextArrival();
+        Arrival arrival = isOver() ? null : inbox.poll();
+        answer = arrival == null ? null : arrival.notice();
         if (arrival == null) {
             return null;
         }
-        if (request != Request.POLL || arrival.notice() != Notice.DELIVERY || ++answered == requested) {
+        if (request != Request.POLL || answer != Notice.DELIVERY || ++answered == requested) {
             request = Request.NONE;
         }
-        if (arrival.notice() == Notice.READ_FAILED) {
-            revoke();
+        if (answer == Notice.READ_FAILED) {
+            inbox.revoke();
             throw arrival.failure();
         }
-        if (arrival.notice() == Notice.DRAINED) {
+        if (answer != Notice.DELIVERY) {
             renewWait();
             return null;
         }
-        Delivery delivery = accept(arrival);
+        DeliveryCopy delivery = new DeliveryCopy(this, owner.nextToken(), arrival.frame());
         latestToken = delivery.token();
+        unsettled.put(latestToken, delivery.withoutContent());
         return delivery;
-    }
-
-    @Override
-    public @Nullable Delivery receive(Duration timeout) {
-        long deadlineNanos = System.nanoTime() + timeout.toNanos();
-        return firstPresented(() -> take(Duration.ofNanos(deadlineNanos - System.nanoTime())));
-    }
-
-    @Override
-    public @Nullable Delivery receiveNow() {
-        return firstPresented(this::takeNow);
-    }
-
-    private @Nullable Delivery firstPresented(Supplier<@Nullable Delivery> source) {
-        for (Delivery taken = source.get(); taken != null; taken = source.get()) {
-            boolean presented = false;
-            try {
-                presented = present(taken);
-            } finally {
-                if (!presented) {
-                    giveBack(taken);
-                }
-            }
-            if (presented) {
-                return taken;
-            }
-        }
-        return null;
     }
 
     @Override
@@ -196,26 +229,34 @@ final class LinkedSession extends LinkedConsumer implements DeliverySession {
     /** Fetches as many messages at once as the batch is likely to take. The next batch uses any that are left. */
     @Override
     public synchronized @Nullable Delivery extendBatch(Delivery previous) {
-        DeliveryCopy last = unsettled(previous.token());
+        DeliveryCopy last = unsettled.get(previous.token());
         int likely = previousBatchSize > batchSize ? previousBatchSize - batchSize : batchSize;
-        if (last == null || last.needsMark() || !(poll(ahead ? likely : 1) instanceof DeliveryCopy next)) {
-            return null;
+        Delivery next = remote || last == null || last.needsMark() ? null : poll(ahead ? likely : 1);
+        if (next == null || joinBatch(next, previous)) {
+            return next;
         }
-        if (next.needsMark()) {
-            giveBack(next);
-            return null;
+        apply(next, DeliveryAction.RELEASE);
+        return null;
+    }
+
+    @Override
+    public synchronized boolean joinBatch(Delivery taken, Delivery previous) {
+        DeliveryCopy next = unsettled.get(taken.token());
+        DeliveryCopy last = unsettled.get(previous.token());
+        if (next == null || last == null || next.needsMark()) {
+            return false;
         }
         batchSize++;
         owner.send(Command.JOIN_BATCH.to(next.handle()).writeVarLong(last.handle()));
-        return next;
+        return true;
     }
 
     private boolean present(Delivery taken, Command how) {
         WireWriter command;
         synchronized (this) {
-            DeliveryCopy own = unsettled(taken.token());
-            if (own == null || isOver() || !owner.link().isOpen()) {
-                return false;
+            DeliveryCopy own = unsettled.get(taken.token());
+            if (remote || own == null || isOver() || !owner.link().isOpen()) {
+                return remote && own != null;
             }
             command = how.to(own.handle());
             if (!own.needsMark()) {
@@ -229,7 +270,7 @@ final class LinkedSession extends LinkedConsumer implements DeliverySession {
     /** A consumer that settles an acknowledged delivery has rolled its branch back, and must get that message first again. */
     @Override
     public synchronized @Nullable Delivery find(long token) {
-        Delivery delivery = unsettled(token);
+        Delivery delivery = unsettled.get(token);
         if (delivery == null && ahead) {
             withdraw();
             renewWait();
@@ -237,47 +278,56 @@ final class LinkedSession extends LinkedConsumer implements DeliverySession {
         return delivery;
     }
 
-    @Override
     synchronized void acknowledged(long token) {
-        super.acknowledged(token);
+        unsettled.remove(token);
         if (ahead && token == latestToken && request == Request.NONE) {
             request = Request.IMPLIED;
         }
     }
 
     @Override
-    public void release(Delivery delivery) {
-        returnToOwner(delivery.token(), Command.FAIL);
+    public synchronized void apply(Delivery delivery, DeliveryAction action) {
+        if (action == DeliveryAction.FAIL) {
+            fail(delivery.token(), Command.FAIL);
+            return;
+        }
+        DeliveryCopy own = action.settles() ? giveUp(delivery.token()) : unsettled.get(delivery.token());
+        if (own != null) {
+            owner.send(Command.APPLY.to(own.handle()).writeByte(action.ordinal()));
+        }
+        renewWait();
     }
 
-    @Override
-    public void giveBack(Delivery delivery) {
-        returnToOwner(delivery.token(), Command.RELEASE);
-    }
-
-    /** A message that is already on its way must not overtake the returning one. */
-    @Override
-    synchronized PendingOutcome returnToOwner(long token, Command how) {
-        withdraw();
-        PendingOutcome outcome = super.returnToOwner(token, how);
+    /** @param how {@link Command#FAIL} or {@link Command#REJECT} */
+    synchronized PendingOutcome fail(long token, Command how) {
+        DeliveryCopy own = giveUp(token);
+        PendingOutcome outcome = own == null ? PendingOutcome.done() : owner.settle(how.to(own.handle()));
         renewWait();
         return outcome;
+    }
+
+    /** For an in-process consumer, a message that is already on its way must not overtake the returning one. */
+    private @Nullable DeliveryCopy giveUp(long token) {
+        if (!remote) {
+            withdraw();
+        }
+        return unsettled.remove(token);
     }
 
     @Override
     public void whenAvailable(Runnable callback) {
         synchronized (this) {
-            if (!isOver() && !hasArrival()) {
+            if (!isOver() && inbox.isEmpty()) {
                 wakeUp = callback;
                 renewWait();
                 return;
             }
         }
-        owner.execute(callback);
+        run(callback);
     }
 
     private void renewWait() {
-        if (wakeUp != null && !isOver()) {
+        if (!remote && wakeUp != null && !isOver()) {
             ask(Request.WAIT, 1);
         }
     }
@@ -289,8 +339,9 @@ final class LinkedSession extends LinkedConsumer implements DeliverySession {
     }
 
     private void withdraw() {
-        if (request != Request.NONE || ahead) {
-            revoke();
+        if (remote ? inbox.hasOpenGrant() : request != Request.NONE || ahead) {
+            inbox.revoke();
+            answer = null;
             request = Request.NONE;
             ahead = false;
             notifyAll();
@@ -308,24 +359,63 @@ final class LinkedSession extends LinkedConsumer implements DeliverySession {
     }
 
     @Override
-    void arrived() {
+    public void notified(Notice notice, WireReader frame) {
+        synchronized (this) {
+            if (!inbox.add(notice, frame)) {
+                return;
+            }
+        }
+        wake();
+        if (memory != null) {
+            memory.shrinkCaches();
+        }
+    }
+
+    private void wake() {
         Runnable callback;
         synchronized (this) {
             callback = wakeUp;
             wakeUp = null;
             notifyAll();
         }
-        owner.execute(callback);
+        run(callback);
     }
 
-    @Override
+    /** A remote consumer's executor never blocks its caller, so the transport's thread can signal it directly. */
+    private void run(@Nullable Runnable callback) {
+        if (remote && callback != null) {
+            callback.run();
+        } else {
+            owner.execute(callback);
+        }
+    }
+
+    /** The flow or this session has closed. Called without the monitor, possibly more than once. */
     void stopped() {
         Runnable callback;
         synchronized (this) {
             withdraw();
             callback = onClosed;
         }
-        owner.execute(callback);
-        arrived();
+        if (memory != null) {
+            memory.close();
+        }
+        run(callback);
+        wake();
+    }
+
+    /** The unsettled deliveries stay known, so that a late acknowledgement is rejected instead of ignored. */
+    @Override
+    public void close() {
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
+            closed = true;
+            inbox.revoke();
+            owner.send(Command.CLOSE_SESSION.to(id));
+        }
+        flow.remove(this);
+        stopped();
     }
 }

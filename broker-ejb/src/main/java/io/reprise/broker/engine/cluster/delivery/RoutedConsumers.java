@@ -4,12 +4,12 @@ import io.reprise.broker.engine.cluster.CallerCodec;
 import io.reprise.broker.engine.cluster.Routes;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.vpn.Caller;
 import java.lang.ref.Cleaner;
 import java.lang.ref.Reference;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Opens flows, browsers and temporary endpoints at the current owner. They stay with that owner and end with its link. Thread-safe. */
 public record RoutedConsumers(Routes routes) {
-    public Flow bind(Caller caller, BindRequest request) {
+    public ConsumerFlow bind(Caller caller, BindRequest request) {
         return routes.call(
                 caller.vpnName(),
                 () -> routes.local().redelivery().bindFlow(caller, request),

@@ -3,16 +3,16 @@ package io.reprise.broker.engine.cluster.route;
 import io.reprise.broker.engine.cluster.delivery.RoutedConsumers;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.spi.RedeliverySpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.vpn.Caller;
 
 /** Calls the Redelivery singleton of each VPN's owner. */
 record RoutedRedelivery(ClusterRoutes routes) implements RedeliverySpi {
     @Override
-    public Flow bindFlow(Caller caller, BindRequest request) {
+    public ConsumerFlow bindFlow(Caller caller, BindRequest request) {
         return new RoutedConsumers(routes).bind(caller, request);
     }
 

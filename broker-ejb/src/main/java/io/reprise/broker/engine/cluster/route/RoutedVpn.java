@@ -8,7 +8,6 @@ import io.reprise.broker.engine.cluster.live.RoutedLive;
 import io.reprise.broker.engine.cluster.send.SendRequest;
 import io.reprise.broker.engine.cluster.send.Step;
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.consumer.RemoteConnection;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
@@ -20,6 +19,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -152,8 +152,8 @@ record RoutedVpn(
     }
 
     @Override
-    public RemoteConnection openRemoteConnection(Executor executor) {
-        return new RoutedConnection(this, executor);
+    public NetworkReceivers openRemoteConnection(Executor executor) {
+        return new NetworkReceivers(this, new RoutedConnection(), executor);
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.reprise.broker.ra.jms.options;
 
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.replay.ReplayLocation;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import java.time.InstantSource;
 import java.util.Optional;
 
@@ -48,7 +48,7 @@ public record ReplayWish(String text, ReplayLocation from, String id) {
      * @return what is replayed; empty if a wish of that name was granted before
      * @throws BrokerException if it is refused, with the wish in its text; then nothing has changed
      */
-    public Optional<ReplayRange> ask(Flow flow, InstantSource clock) {
+    public Optional<ReplayRange> ask(ConsumerFlow flow, InstantSource clock) {
         try {
             return flow.startReplay(id, ReplayRequest.from(from.start(clock)));
         } catch (BrokerException e) {

@@ -35,7 +35,7 @@ public final class BranchSeat implements ConnectionBranch {
 
     @Override
     public void returned(WorkUnit unit) {
-        end(unit).forEach(ClientDelivery::release);
+        end(unit).forEach(ClientDelivery::fail);
     }
 
     @Override

@@ -16,7 +16,7 @@ public final class ClientDelivery {
         PRESENTED,
         /** Acknowledged in a unit that is not committed yet. */
         IN_UNIT,
-        /** Acknowledged, released or given back. */
+        /** Acknowledged, failed or released. */
         SETTLED;
 
         boolean mayBecome(State next) {
@@ -68,9 +68,9 @@ public final class ClientDelivery {
     }
 
     /** The attempt failed: it returns counted. */
-    void release() {
+    void fail() {
         if (end() != State.SETTLED) {
-            link.release(this);
+            link.fail(this);
         }
     }
 
@@ -78,9 +78,9 @@ public final class ClientDelivery {
     void takeBack() {
         State before = end();
         if (before == State.BUFFERED) {
-            link.giveBack(this);
-        } else if (before != State.SETTLED) {
             link.release(this);
+        } else if (before != State.SETTLED) {
+            link.fail(this);
         }
     }
 

@@ -30,7 +30,7 @@ public interface ConnectionBranch {
     void settled(WorkUnit unit);
 
     /**
-     * The unit was not prepared and will not be committed, or its commit was refused or is unknown: each delivery in it is released,
+     * The unit was not prepared and will not be committed, or its commit was refused or is unknown: each delivery in it fails,
      * its attempt counted [spec 4.3].
      */
     void returned(WorkUnit unit);

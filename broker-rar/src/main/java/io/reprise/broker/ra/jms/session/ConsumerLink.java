@@ -1,11 +1,14 @@
 package io.reprise.broker.ra.jms.session;
 
-import io.reprise.broker.model.consumer.DeliveryHandler;
-import io.reprise.broker.model.consumer.Receiver;
-import io.reprise.broker.model.consumer.Settler;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerHandler;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.DeliverySettler;
+import io.reprise.broker.model.spi.consumer.SynchronousReceiver;
+import io.reprise.broker.model.spi.consumer.WaitPolicy;
 import io.reprise.broker.ra.jms.session.ClientDelivery.State;
 import jakarta.jms.JMSException;
 import java.time.Duration;
@@ -26,29 +29,31 @@ public final class ConsumerLink {
     /** How long one wait in the engine lasts at most; a receive without limit waits again. */
     private static final Duration LONG_WAIT = Duration.ofHours(1);
 
-    /** How long a receive that doesn't wait waits for what was just released, which is there again once that is on disk. */
+    /** How long a receive that doesn't wait waits for what has just failed, which is there again once that is on disk. */
     private static final Duration RETURN_WAIT = Duration.ofSeconds(1);
 
     private final JmsConsumerInfo info;
-    private final Flow flow;
-    private final DeliverySession line;
+    private final ConsumerFlow flow;
+    private final ConsumerSession line;
+    private final SynchronousReceiver synchronous;
     private final ConnectionResources resources;
     private final Runnable unbind;
     private final Set<ClientDelivery> unsettled = new LinkedHashSet<>();
     private boolean closing;
     private int receiving;
-    private volatile boolean released;
+    private volatile boolean failed;
 
-    public ConsumerLink(JmsConsumerInfo info, Flow flow, ConnectionResources resources) {
+    public ConsumerLink(JmsConsumerInfo info, ConsumerFlow flow, ConnectionResources resources) {
         this.info = info;
         this.flow = flow;
         this.line = flow.openSession();
+        this.synchronous = new SynchronousReceiver(line);
         this.resources = resources;
         this.unbind = unbinding(flow, line);
         resources.addIfLeaked(unbind);
     }
 
-    private static Runnable unbinding(Flow flow, DeliverySession line) {
+    private static Runnable unbinding(ConsumerFlow flow, ConsumerSession line) {
         return () -> {
             flow.close();
             line.close();
@@ -59,8 +64,8 @@ public final class ConsumerLink {
         return info;
     }
 
-    Receiver openReceiver(Settler vpn, Executor executor, DeliveryHandler handler) {
-        return Receiver.of(vpn, flow, line, executor, handler);
+    CreditReceiver openReceiver(DeliverySettler vpn, Executor executor, ConsumerHandler handler) {
+        return CreditReceiver.of(vpn, flow, line, executor, handler, WaitPolicy.NONE);
     }
 
     /**
@@ -97,39 +102,37 @@ public final class ConsumerLink {
     }
 
     private @Nullable Delivery await(long timeoutMillis) {
-        boolean returning = released;
-        released = false;
+        boolean returning = failed;
+        failed = false;
         if (timeoutMillis == 0) {
-            Delivery returned = returning ? line.receive(RETURN_WAIT) : null;
-            return returned != null ? returned : line.receiveNow();
+            Delivery returned = returning ? synchronous.receive(RETURN_WAIT) : null;
+            return returned != null ? returned : synchronous.receiveNow();
         }
         if (timeoutMillis > 0) {
-            return line.receive(Duration.ofMillis(timeoutMillis));
+            return synchronous.receive(Duration.ofMillis(timeoutMillis));
         }
         Delivery delivery;
         do {
-            delivery = line.receive(LONG_WAIT);
+            delivery = synchronous.receive(LONG_WAIT);
         } while (delivery == null && isWaiting());
         return delivery;
     }
 
     private boolean isWaiting() {
-        return !isClosing()
-                && flow.endReason().isEmpty()
-                && !Thread.currentThread().isInterrupted();
+        return !isClosing() && flow.end().isEmpty() && !Thread.currentThread().isInterrupted();
     }
 
     void requireAlive() throws JMSException {
-        if (!flow.endReason().isEmpty() && !isClosing()) {
-            throw new jakarta.jms.IllegalStateException(
-                    "consumer of " + info.getDestination() + " was ended by the broker: " + flow.endReason());
+        if (flow.end().isPresent() && !isClosing()) {
+            throw new jakarta.jms.IllegalStateException("consumer of " + info.getDestination()
+                    + " was ended by the broker: " + flow.end().orElseThrow().reason());
         }
     }
 
     /** A message that comes while the client closes goes back unseen. */
     private synchronized @Nullable ClientDelivery buffer(Delivery delivery) {
         if (closing) {
-            line.giveBack(delivery);
+            line.apply(delivery, DeliveryAction.RELEASE);
             return null;
         }
         ClientDelivery result = new ClientDelivery(this, delivery);
@@ -146,7 +149,7 @@ public final class ConsumerLink {
     }
 
     /** What the application hasn't seen goes back uncounted. */
-    void giveBackBuffered() {
+    void releaseBuffered() {
         take(delivery -> delivery.is(State.BUFFERED)).forEach(ClientDelivery::takeBack);
     }
 
@@ -159,20 +162,20 @@ public final class ConsumerLink {
             closing = true;
         }
         flow.close();
-        giveBackBuffered();
+        releaseBuffered();
         endIfSettled();
     }
 
     /** The attempt at a delivery failed: it returns counted. */
-    void release(ClientDelivery delivery) {
-        released = true;
-        line.release(delivery.delivery());
+    void fail(ClientDelivery delivery) {
+        failed = true;
+        line.apply(delivery.delivery(), DeliveryAction.FAIL);
         settled(delivery);
     }
 
     /** It returns uncounted. */
-    void giveBack(ClientDelivery delivery) {
-        line.giveBack(delivery.delivery());
+    void release(ClientDelivery delivery) {
+        line.apply(delivery.delivery(), DeliveryAction.RELEASE);
         settled(delivery);
     }
 

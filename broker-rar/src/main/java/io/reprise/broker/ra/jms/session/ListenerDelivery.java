@@ -1,19 +1,19 @@
 package io.reprise.broker.ra.jms.session;
 
-import io.reprise.broker.model.consumer.DeliveryHandler;
 import io.reprise.broker.model.consumer.Outcome;
-import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.consumer.ConsumerHandler;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import jakarta.jms.JMSException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Passes messages to a consumer's listener, one for each request of the client library. Thread-safe. */
-public final class ListenerDelivery implements DeliveryHandler {
+public final class ListenerDelivery implements ConsumerHandler {
     /** Receives the failures that cannot be thrown to a listener. */
     public interface Failures {
         /** The broker ended the consumer. */
@@ -26,7 +26,7 @@ public final class ListenerDelivery implements DeliveryHandler {
     private final ConsumerLink link;
     private final Consumer<ClientDelivery> dispatch;
     private final Failures failures;
-    private final Receiver receiver;
+    private final CreditReceiver receiver;
     private boolean wanted;
 
     /** A message that was taken before a rollback must not overtake the messages that the rollback returns. */
@@ -34,7 +34,7 @@ public final class ListenerDelivery implements DeliveryHandler {
 
     ListenerDelivery(
             ConsumerLink link,
-            Function<DeliveryHandler, Receiver> opener,
+            Function<ConsumerHandler, CreditReceiver> opener,
             Consumer<ClientDelivery> dispatch,
             Failures failures) {
         this.link = link;
@@ -74,6 +74,9 @@ public final class ListenerDelivery implements DeliveryHandler {
     public void onEnd(FlowEnd end) {
         resume();
     }
+
+    @Override
+    public void onIdle() {}
 
     @Override
     public void onError(RuntimeException cause) {

@@ -190,7 +190,7 @@ public final class SessionWork {
             if (outcome instanceof CommitOutcome.Stored) {
                 delivery.settle();
             } else {
-                delivery.release();
+                delivery.fail();
             }
         });
     }
@@ -203,7 +203,7 @@ public final class SessionWork {
             return;
         }
         if (cannotBeRetried(outcome)) {
-            releaseAll(List.of(delivery));
+            failAll(List.of(delivery));
         } else if (mode == AcknowledgeMode.AUTO) {
             fail(delivery);
         }
@@ -216,10 +216,10 @@ public final class SessionWork {
                 || (outcome instanceof CommitOutcome.Rejected rejected && rejected.code() == ErrorCode.DELIVERY_LOST);
     }
 
-    private void releaseAll(List<ClientDelivery> deliveries) {
+    private void failAll(List<ClientDelivery> deliveries) {
         deliveries.forEach(delivery -> {
             forget(delivery);
-            delivery.release();
+            delivery.fail();
         });
     }
 
@@ -233,7 +233,7 @@ public final class SessionWork {
         all.forEach(delivery -> unit.acknowledge(delivery.delivery()));
         CommitOutcome outcome = vpn.commit(unit);
         if (cannotBeRetried(outcome)) {
-            releaseAll(all);
+            failAll(all);
         }
         outcome.orThrow();
         all.forEach(delivery -> {
@@ -266,7 +266,7 @@ public final class SessionWork {
             deliveries = endTransaction();
         }
         CommitOutcome outcome = unit.isEmpty() ? new CommitOutcome.Stored(0, 0) : vpn.commit(unit);
-        deliveries.forEach(outcome instanceof CommitOutcome.Stored ? ClientDelivery::settle : ClientDelivery::release);
+        deliveries.forEach(outcome instanceof CommitOutcome.Stored ? ClientDelivery::settle : ClientDelivery::fail);
         return outcome;
     }
 
@@ -294,9 +294,9 @@ public final class SessionWork {
             live = List.copyOf(liveInTransaction);
             deliveries = endTransaction();
         }
-        live.forEach(ConsumerLink::giveBackBuffered);
-        deliveries.stream().map(ClientDelivery::link).distinct().forEach(ConsumerLink::giveBackBuffered);
-        deliveries.forEach(ClientDelivery::release);
+        live.forEach(ConsumerLink::releaseBuffered);
+        deliveries.stream().map(ClientDelivery::link).distinct().forEach(ConsumerLink::releaseBuffered);
+        deliveries.forEach(ClientDelivery::fail);
     }
 
     /**

@@ -1,8 +1,7 @@
-package io.reprise.broker.model.consumer;
+package io.reprise.broker.model.spi.consumer;
 
+import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -15,10 +14,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The one consumer loop: takes messages from a session while there is credit. */
-final class SessionReceiver implements Receiver {
+/**
+ * The one consumer loop: pushes the messages of a session to a {@link ConsumerHandler}, one per credit. It starts without credit and holds
+ * no thread while it waits. Thread-safe; only presenting and {@link #requestOne} can block.
+ *
+ * <p>Deliveries are settled by {@link Delivery#token}. To accept several atomically, or together with publishes, use a {@link WorkUnit}.
+ */
+public sealed class CreditReceiver implements AutoCloseable permits NetworkReceiver {
     /** After this many deliveries with credit to spare, other tasks of the executor get a turn. */
     private static final int BATCH_MESSAGES = 256;
 
@@ -27,15 +32,19 @@ final class SessionReceiver implements Receiver {
 
     private static final Executor RETRY_TIMER = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
 
-    private final Settler vpn;
-    private final Flow flow;
-    private final DeliverySession session;
-    private final DeliveryHandler handler;
+    private final DeliverySettler settler;
+    private final ConsumerFlow flow;
+    private final ConsumerSession session;
+    private final ConsumerHandler handler;
+    private final WaitPolicy waits;
     private final SerialWork work;
     private final AtomicInteger credit = new AtomicInteger();
     private final AtomicBoolean ended = new AtomicBoolean();
     private final AtomicBoolean retrying = new AtomicBoolean();
-    private final AtomicBoolean draining = new AtomicBoolean();
+
+    /** The callback of the drain in progress. */
+    private volatile @Nullable IntConsumer onDrained;
+
     private volatile boolean sessionClosed;
 
     /** While the handler has a delivery, new credit needs no signal: the loop reads the credit next. */
@@ -44,8 +53,15 @@ final class SessionReceiver implements Receiver {
     /** Whether the session may be registered for a wake-up. Confined to the loop. */
     private boolean waiting;
 
-    SessionReceiver(Settler vpn, Flow flow, DeliverySession session, Executor executor, DeliveryHandler handler) {
-        this.vpn = vpn;
+    CreditReceiver(
+            DeliverySettler settler,
+            ConsumerFlow flow,
+            ConsumerSession session,
+            Executor executor,
+            ConsumerHandler handler,
+            WaitPolicy waits) {
+        this.waits = waits;
+        this.settler = settler;
         this.flow = flow;
         this.session = session;
         this.handler = handler;
@@ -53,23 +69,41 @@ final class SessionReceiver implements Receiver {
                 executor, this::run, () -> end(new FlowEnd(ErrorCode.VPN_DOWN, "the server is stopping")));
     }
 
-    @Override
+    /**
+     * Pushes the messages of an open session. While there is no credit, the caller may also take from the session directly.
+     *
+     * @param executor runs the handler, and may be blocked by database reads
+     */
+    public static CreditReceiver of(
+            DeliverySettler settler,
+            ConsumerFlow flow,
+            ConsumerSession session,
+            Executor executor,
+            ConsumerHandler handler,
+            WaitPolicy waits) {
+        CreditReceiver receiver = new CreditReceiver(settler, flow, session, executor, handler, waits);
+        receiver.watchSession();
+        return receiver;
+    }
+
+    /** Returns the unused credit. */
     public int credit() {
         return credit.get();
     }
 
-    @Override
+    /** Allows more deliveries. The total saturates at {@link Integer#MAX_VALUE}, which means unlimited. */
     public void addCredit(int messages) {
         if (messages < 0) {
             throw new IllegalArgumentException("Credit must not be negative: " + messages);
         }
         credit.updateAndGet(left -> (int) Math.min(Integer.MAX_VALUE, (long) left + messages));
+        reportCredit();
         if (!handling) {
             work.signal();
         }
     }
 
-    @Override
+    /** Sets the credit to one. An idle receiver runs on the calling thread, which saves a thread switch but may block. */
     public void requestOne() {
         credit.set(1);
         if (!handling) {
@@ -77,65 +111,95 @@ final class SessionReceiver implements Receiver {
         }
     }
 
-    @Override
+    /** Revokes the unused credit and returns its amount. A delivery that has already used its credit still arrives. */
     public int revokeCredit() {
         return credit.getAndSet(0);
     }
 
-    @Override
-    public void drain() {
-        draining.set(true);
+    /** Delivers what is available within the credit, revokes the rest and passes its amount to the callback, which runs like a handler's. */
+    public void drain(IntConsumer callback) {
+        onDrained = callback;
+        reportCredit();
         work.signal();
     }
 
-    @Override
+    /** See {@link ConsumerSession#present}. */
     public boolean present(long token) {
         Delivery delivery = session.find(token);
         return delivery != null && session.present(delivery);
     }
 
-    @Override
+    /** See {@link ConsumerSession#beginBatch}. */
     public boolean beginBatch(long token) {
         Delivery delivery = session.find(token);
         return delivery != null && session.beginBatch(delivery);
     }
 
-    @Override
+    /** See {@link ConsumerSession#extendBatch}. Call it only within {@link ConsumerHandler#onDelivery}. It uses no credit. */
     public @Nullable Delivery extendBatch(Delivery previous) {
         return session.extendBatch(previous);
     }
 
-    @Override
+    /**
+     * Settles a delivery. Failing or rejecting one that was neither presented nor sent only releases it.
+     *
+     * @return for {@code ACCEPT}, the outcome of the commit; after a rejection the delivery is still unsettled. Otherwise as {@link
+     *     DeliverySettler#fail}
+     */
     public PendingOutcome settle(long token, Outcome outcome) {
         Delivery delivery = session.find(token);
         if (delivery == null) {
             return PendingOutcome.done();
         }
         return switch (outcome) {
-            case ACCEPT -> vpn.submit(WorkUnit.acknowledging(delivery));
-            case FAIL -> vpn.fail(delivery);
-            case REJECT -> vpn.reject(delivery);
+            case ACCEPT -> settler.submit(WorkUnit.acknowledging(delivery));
+            case FAIL -> settler.fail(delivery);
+            case REJECT -> settler.reject(delivery);
             case RELEASE -> {
-                session.giveBack(delivery);
+                session.apply(delivery, DeliveryAction.RELEASE);
                 yield PendingOutcome.done();
             }
         };
     }
 
+    /** Stops delivery and closes the session. The flow stays bound. Idempotent. */
     @Override
     public void close() {
-        ended.set(true);
+        stop();
         session.close();
     }
 
-    void sessionClosed() {
+    /** Ends the loop without a callback. */
+    void stop() {
+        ended.set(true);
+    }
+
+    /** Called after the credit has grown or run out, or a drain has begun. */
+    void reportCredit() {}
+
+    /** Called when the session had no message. See {@link RemoteSession#isFetching}. */
+    boolean isFetching(boolean drain) {
+        return false;
+    }
+
+    void beforeDelivery(Delivery delivery) {}
+
+    final boolean isDraining() {
+        return onDrained != null;
+    }
+
+    final void watchSession() {
+        session.whenClosed(this::sessionClosed);
+    }
+
+    private void sessionClosed() {
         sessionClosed = true;
         if (flow.end().isPresent()) {
             wake();
         }
     }
 
-    private void wake() {
+    final void wake() {
         if (!ended.get()) {
             work.signal();
         }
@@ -156,7 +220,8 @@ final class SessionReceiver implements Receiver {
     }
 
     private void retryLater() {
-        cancelWait();
+        waiting = false;
+        session.cancelWait();
         if (retrying.compareAndSet(false, true)) {
             RETRY_TIMER.execute(() -> {
                 retrying.set(false);
@@ -168,15 +233,15 @@ final class SessionReceiver implements Receiver {
     private void deliverAvailable() {
         for (int delivered = 0; isOpen(); delivered++) {
             // Read before the credit and the session, so that a drain covers everything that preceded it.
-            boolean drain = draining.get();
+            IntConsumer drain = onDrained;
             int left = credit.get();
             if (delivered >= BATCH_MESSAGES && left > 1) {
                 work.signal();
                 return;
             }
-            Delivery next = left == 0 ? null : take(drain);
+            Delivery next = left == 0 ? null : take(drain != null);
             if (next == null) {
-                rest(drain);
+                rest(drain != null && left > 0 && isFetching(true) ? null : drain);
                 return;
             }
             deliver(next);
@@ -190,27 +255,28 @@ final class SessionReceiver implements Receiver {
     }
 
     private @Nullable Delivery take(boolean drain) {
-        waiting |= !handler.linger().isZero() && session.takeAhead();
+        waiting |= !waits.linger().get().isZero() && session.takeAhead();
         Delivery next = session.takeNow(new SearchLimit());
         waiting |= next == null;
-        if (next != null || drain || !isOpen()) {
+        if (next != null || drain || !isOpen() || isFetching(false)) {
             return next;
         }
         handler.onIdle();
-        Duration linger = handler.linger();
+        Duration linger = waits.linger().get();
         return linger.isZero() ? null : session.take(linger);
     }
 
     private void deliver(Delivery delivery) {
         if (credit.getAndUpdate(left -> left == 0 || left == Integer.MAX_VALUE ? left : left - 1) == 0) {
-            session.giveBack(delivery);
+            session.apply(delivery, DeliveryAction.RELEASE);
             return;
         }
         handling = true;
         try {
+            beforeDelivery(delivery);
             handler.onDelivery(delivery);
         } catch (RuntimeException | Error e) {
-            session.release(delivery);
+            session.apply(delivery, DeliveryAction.FAIL);
             credit.compareAndSet(0, 1);
             throw e;
         } finally {
@@ -218,15 +284,16 @@ final class SessionReceiver implements Receiver {
         }
     }
 
-    private void rest(boolean drain) {
+    private void rest(@Nullable IntConsumer completedDrain) {
         if (!isOpen()) {
             return;
         }
-        if (drain) {
-            draining.set(false);
-            handler.onDrained(revokeCredit());
+        if (completedDrain != null) {
+            onDrained = null;
+            completedDrain.accept(revokeCredit());
         }
         if (credit.get() == 0) {
+            reportCredit();
             cancelWait();
         } else {
             waiting = true;
@@ -260,7 +327,8 @@ final class SessionReceiver implements Receiver {
                 started = true;
                 startNanos = System.nanoTime();
             }
-            return System.nanoTime() - startNanos >= MIN_SEARCH_NANOS && (draining.get() || handler.isOverdue());
+            return System.nanoTime() - startNanos >= MIN_SEARCH_NANOS
+                    && (isDraining() || waits.overdue().getAsBoolean());
         }
     }
 }

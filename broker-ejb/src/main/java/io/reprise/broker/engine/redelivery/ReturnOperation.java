@@ -16,13 +16,13 @@ import io.reprise.broker.model.publish.CommitOutcome.Stored;
  * A delivery ends without an acknowledgement: its attempt failed and counts, or the application never saw it and its mark is
  * taken back. Then the message is offered again, or it has died.
  */
-final class ReleaseOperation extends Operation {
+final class ReturnOperation extends Operation {
     private final DeadLetters deadLetters;
     private final EngineDelivery delivery;
     private final boolean counts;
     private final int failureBytes;
 
-    ReleaseOperation(EngineDelivery delivery, boolean counts, VpnCore core) {
+    ReturnOperation(EngineDelivery delivery, boolean counts, VpnCore core) {
         super(core.timeoutMillis());
         this.deadLetters = new DeadLetters(core);
         this.delivery = delivery;
@@ -38,7 +38,7 @@ final class ReleaseOperation extends Operation {
     @Override
     protected void settled(CommitOutcome how) {
         if (how instanceof CommitOutcome.Rejected) {
-            delivery.releasingFailed(counts);
+            delivery.returnNotStored(counts);
         }
     }
 

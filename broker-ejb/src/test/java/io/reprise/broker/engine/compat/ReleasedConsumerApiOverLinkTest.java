@@ -1,0 +1,6 @@
+package io.reprise.broker.engine.compat;
+
+import io.reprise.broker.engine.vpn.OverLink;
+
+@OverLink
+class ReleasedConsumerApiOverLinkTest extends ReleasedConsumerApiTest {}

@@ -1,0 +1,18 @@
+package io.reprise.broker.model.spi.consumer;
+
+/**
+ * The sessions that fail together when one network connection is lost. It applies the rules for remote consumers in docs/guarantees.md.
+ * Thread-safe; no method blocks.
+ */
+public interface ConsumerConnection {
+
+    /**
+     * Opens a {@link RemoteSession}, or an ordinary session if the flow is a live subscription.
+     *
+     * @throws io.reprise.broker.model.error.BrokerException if the flow has ended
+     */
+    ConsumerSession openSession(ConsumerFlow flow);
+
+    /** Fails the enlisted deliveries and closes the remote sessions. Only the first call has an effect. */
+    void end(ConnectionEnd how);
+}

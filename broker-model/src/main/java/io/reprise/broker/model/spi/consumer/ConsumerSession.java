@@ -1,0 +1,84 @@
+package io.reprise.broker.model.spi.consumer;
+
+import io.reprise.broker.model.delivery.Delivery;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An ordered sequence of deliveries from a flow. One thread at a time may take messages, and any thread may settle them. A taken message
+ * counts as an attempt only after it is presented. To accept a delivery, acknowledge it in a {@link
+ * io.reprise.broker.model.publish.WorkUnit}.
+ */
+public interface ConsumerSession extends AutoCloseable {
+
+    /** Lets {@link #takeNow} search the whole backlog. */
+    BooleanSupplier NO_TIME_OUT = () -> false;
+
+    /** Waits for the next message. Returns null on time-out, if the flow or session closes, or on an interrupt, which is preserved. */
+    @Nullable
+    Delivery take(Duration timeout);
+
+    /** Returns the next message, if one is available. A selector's search returns null once {@code timedOut} is true; the next call continues it. */
+    @Nullable
+    Delivery takeNow(BooleanSupplier timedOut);
+
+    /**
+     * Announces that the caller takes further messages as soon as it has acknowledged the latest one. A session of another node's VPN then
+     * fetches them during that commit, and {@link #takeNow} may return null while they are on their way.
+     *
+     * @return whether the caller must call {@link #cancelWait} when it stops taking messages
+     */
+    boolean takeAhead();
+
+    /**
+     * Records that application code gets the message now, so that a failure or crash counts as an attempt. May wait for the log.
+     *
+     * @return false if the message was removed or the session was closed; release the delivery without showing it
+     * @throws io.reprise.broker.model.error.BrokerException if the attempt cannot be recorded; release the delivery
+     */
+    boolean present(Delivery taken);
+
+    /**
+     * Like {@link #present}, for the first message of a transaction that {@link #extendBatch} may add to. A message that has failed
+     * before or is {@linkplain Delivery#doubted doubted} stays alone.
+     */
+    boolean beginBatch(Delivery taken);
+
+    /**
+     * Takes the next message without waiting, and {@linkplain #joinBatch adds it to a batch}.
+     *
+     * @param previous the batch's last message so far
+     * @return null if no message can join the batch
+     */
+    @Nullable
+    Delivery extendBatch(Delivery previous);
+
+    /**
+     * Presents a taken message as the next one of a batch. If a batch of two or more messages fails in any way, no attempt is counted and
+     * its messages become {@linkplain Delivery#doubted doubted}.
+     *
+     * @return false if the message cannot join; release it
+     */
+    boolean joinBatch(Delivery taken, Delivery previous);
+
+    /** Applies an action to a delivery, unless that is already settled. Does not block. */
+    void apply(Delivery delivery, DeliveryAction action);
+
+    /** Returns this session's delivery with the token; null if it needs no more settlement. */
+    @Nullable
+    Delivery find(long token);
+
+    /** Runs the callback once, when {@link #takeNow} may succeed after returning null, or the flow has ended. The callback must not block. */
+    void whenAvailable(Runnable wakeUp);
+
+    /** Withdraws {@link #whenAvailable}, so that a wake-up goes to another session. */
+    void cancelWait();
+
+    /** Runs the callback when the flow or session closes, possibly more than once. The callback must not block. */
+    void whenClosed(Runnable callback);
+
+    /** Fails the presented deliveries that are unsettled, and releases the others. Idempotent. */
+    @Override
+    void close();
+}

@@ -1,0 +1,33 @@
+package io.reprise.broker.model.spi.consumer;
+
+/** What a {@link ConsumerSession} can do with a delivery. A cluster link carries the ordinal, so add new constants at the end. */
+public enum DeliveryAction {
+    /** Returns the message without counting an attempt. */
+    RELEASE(true),
+    /**
+     * Counts an attempt, and offers the message again once that is stored. A delivery that was neither presented nor sent is only released.
+     * This has no effect if a work unit that acknowledged the delivery turns out to be committed.
+     */
+    FAIL(true),
+    /** As {@link #RELEASE}, but from its third release by this session the message returns only after a second. */
+    RELEASE_WITH_BACKOFF(true),
+    /** Releases the message, and does not deliver it to this session again. It expires if it is due. */
+    WITHHOLD(true),
+    /** The consumer of a {@link RemoteSession} accepted the delivery in an unfinished transaction. It fails if the connection ends first. */
+    ENLIST(false),
+    /** The protocol of a {@link RemoteSession} resumes the delivery (MQTT QoS 2), so a lost connection only releases it. */
+    EXEMPT(false),
+    /** The consumer's node is gone. Further attempts are recorded before they start, as after a crash [LOG.md L24]. */
+    SUSPECT(false);
+
+    private final boolean settles;
+
+    DeliveryAction(boolean settles) {
+        this.settles = settles;
+    }
+
+    /** Whether the consumer no longer has the delivery afterwards. */
+    public boolean settles() {
+        return settles;
+    }
+}

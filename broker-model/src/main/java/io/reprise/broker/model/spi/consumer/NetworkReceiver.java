@@ -1,0 +1,108 @@
+package io.reprise.broker.model.spi.consumer;
+
+import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.publish.PendingOutcome;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The receiver of a consumer in another process: an AMQP link or an MQTT session. Its deliveries follow the rules of {@link RemoteSession},
+ * so {@link #present} is not used.
+ */
+public final class NetworkReceiver extends CreditReceiver {
+
+    private final ConsumerSession session;
+
+    /** Null for a live subscription, whose messages are never settled or redelivered. */
+    private final @Nullable RemoteSession remote;
+
+    private final Set<NetworkReceiver> ofConnection;
+
+    NetworkReceiver(
+            DeliverySettler settler,
+            ConsumerFlow flow,
+            ConsumerSession session,
+            Executor executor,
+            ConsumerHandler handler,
+            Set<NetworkReceiver> ofConnection) {
+        super(settler, flow, session, executor, handler, WaitPolicy.NONE);
+        this.session = session;
+        this.remote = session instanceof RemoteSession own ? own : null;
+        this.ofConnection = ofConnection;
+    }
+
+    /** Synchronized, so that the session never learns of credit that was revoked meanwhile. */
+    @Override
+    synchronized void reportCredit() {
+        if (remote != null) {
+            remote.request(credit(), isDraining());
+        }
+    }
+
+    @Override
+    public int revokeCredit() {
+        int unused;
+        synchronized (this) {
+            unused = super.revokeCredit();
+            if (remote != null) {
+                remote.request(0, false);
+            }
+        }
+        if (isDraining()) {
+            wake();
+        }
+        return unused;
+    }
+
+    @Override
+    boolean isFetching(boolean drain) {
+        reportCredit();
+        return remote != null && remote.isFetching(drain);
+    }
+
+    @Override
+    void beforeDelivery(Delivery delivery) {
+        if (remote == null) {
+            session.present(delivery);
+        }
+    }
+
+    /** A consumer that has credit gets a released message again at once, so repeated releases are delayed. */
+    @Override
+    public PendingOutcome settle(long token, Outcome outcome) {
+        if (outcome == Outcome.RELEASE && credit() > 0) {
+            apply(token, DeliveryAction.RELEASE_WITH_BACKOFF);
+        } else if (remote != null) {
+            return super.settle(token, outcome);
+        }
+        return PendingOutcome.done();
+    }
+
+    /**
+     * Applies an action to a delivery. An enlisted delivery is committed by acknowledging it in a work unit, and rolled back by settling it
+     * with {@link Outcome#FAIL}. Both work after this receiver has closed.
+     *
+     * @return the delivery without its content; null if it needs no settlement
+     */
+    public @Nullable Delivery apply(long token, DeliveryAction action) {
+        Delivery delivery = remote == null ? null : remote.find(token);
+        if (delivery != null) {
+            session.apply(delivery, action);
+        }
+        return delivery;
+    }
+
+    @Override
+    void stop() {
+        super.stop();
+        revokeCredit();
+    }
+
+    @Override
+    public void close() {
+        super.close();
+        ofConnection.remove(this);
+    }
+}

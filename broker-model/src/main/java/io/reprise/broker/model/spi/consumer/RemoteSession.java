@@ -1,0 +1,20 @@
+package io.reprise.broker.model.spi.consumer;
+
+/**
+ * A session of a {@link ConsumerConnection}. The broker cannot know when a consumer in another process presents a message. A delivery is
+ * therefore <em>sent</em> when it is taken, and <em>open</em> until it is settled, enlisted, exempted or acknowledged in a submitted work
+ * unit. The broker does not retain the content of a sent delivery. Closing the session releases the open deliveries, and leaves enlisted
+ * ones with their transaction.
+ */
+public interface RemoteSession extends ConsumerSession {
+
+    /**
+     * Reports the consumer's current credit, so that a session of another node's VPN can fetch that many messages. Does not block.
+     *
+     * @param drain whether the credit lapses when no message is available
+     */
+    void request(int credit, boolean drain);
+
+    /** Whether {@link #takeNow} returned null only because the VPN's owner has not answered the request yet. */
+    boolean isFetching(boolean drain);
+}

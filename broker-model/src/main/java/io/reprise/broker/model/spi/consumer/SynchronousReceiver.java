@@ -1,0 +1,40 @@
+package io.reprise.broker.model.spi.consumer;
+
+import io.reprise.broker.model.delivery.Delivery;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Takes and presents messages on the caller's thread. A message that cannot be presented is released, and the next one is tried. */
+public record SynchronousReceiver(ConsumerSession session) {
+
+    /** Returns the next message, or null as {@link ConsumerSession#take} does. */
+    public @Nullable Delivery receive(Duration timeout) {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        Delivery taken = session.take(timeout);
+        while (taken != null && !presentOrRelease(taken)) {
+            taken = session.take(timeout.isZero() ? timeout : Duration.ofNanos(deadlineNanos - System.nanoTime()));
+        }
+        return taken;
+    }
+
+    /** Returns the next message, if one is available. */
+    public @Nullable Delivery receiveNow() {
+        Delivery taken;
+        do {
+            taken = session.takeNow(ConsumerSession.NO_TIME_OUT);
+        } while (taken != null && !presentOrRelease(taken));
+        return taken;
+    }
+
+    private boolean presentOrRelease(Delivery taken) {
+        boolean presented = false;
+        try {
+            presented = session.present(taken);
+            return presented;
+        } finally {
+            if (!presented) {
+                session.apply(taken, DeliveryAction.RELEASE);
+            }
+        }
+    }
+}
