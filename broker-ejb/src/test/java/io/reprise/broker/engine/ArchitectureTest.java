@@ -92,6 +92,16 @@ class ArchitectureTest {
                     type -> Stream.of(type.reflect().getMethods()).anyMatch(Method::isDefault))));
 
     @ArchTest
+    static final ArchRule onlyTheAdaptersSeeTheSpiFromTheRestOfTheModel = noClasses()
+            .that()
+            .resideInAPackage("io.reprise.broker.model..")
+            .and()
+            .resideOutsideOfPackages("io.reprise.broker.model.spi..", SpiRules.COMPAT)
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.reprise.broker.model.spi..");
+
+    @ArchTest
     static final ArchRule jsonIsReadForAllInOnePlace = classes()
             .that()
             .resideInAPackage("io.reprise.broker.model.json..")

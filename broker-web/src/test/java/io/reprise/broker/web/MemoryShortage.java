@@ -2,11 +2,11 @@ package io.reprise.broker.web;
 
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.model.memory.MemoryAccount;
-import io.reprise.broker.model.memory.MemoryBudget;
-import io.reprise.broker.model.memory.MemoryUse;
-import io.reprise.broker.model.memory.SharedBytes;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.memory.MemoryAccount;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
+import io.reprise.broker.model.spi.memory.MemoryUse;
+import io.reprise.broker.model.spi.memory.SharedBytes;
 
 /** Exceeds a broker's memory budget until it is closed, so that every client that holds anything is shed. */
 public final class MemoryShortage implements AutoCloseable {

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.cluster;
 
-import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 

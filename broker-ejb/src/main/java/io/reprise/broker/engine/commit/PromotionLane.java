@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;

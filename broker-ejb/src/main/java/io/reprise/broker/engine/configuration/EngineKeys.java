@@ -1,10 +1,10 @@
 package io.reprise.broker.engine.configuration;
 
 import io.reprise.broker.model.definition.OnConflict;
-import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
 import java.util.regex.Pattern;
 
 /** Everything an operator may set of the engine; {@code docs/configuration.md} comes from here. */

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.configuration;
 
-import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 

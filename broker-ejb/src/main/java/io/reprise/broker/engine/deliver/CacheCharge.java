@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.deliver;
 
-import io.reprise.broker.model.memory.MemoryAccount;
-import io.reprise.broker.model.memory.MemoryBudget;
-import io.reprise.broker.model.memory.MemoryUse;
+import io.reprise.broker.model.spi.memory.MemoryAccount;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
+import io.reprise.broker.model.spi.memory.MemoryUse;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;

@@ -10,7 +10,7 @@ import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.live;
 
 import io.reprise.broker.engine.live.Beginning.Chosen;
-import io.reprise.broker.model.memory.MemoryAccount;
+import io.reprise.broker.model.spi.memory.MemoryAccount;
 
 /** Charges what waits for one subscriber to the memory budget. Subscribers share a message's content. Guarded by its subscriber. */
 final class BufferCharge {

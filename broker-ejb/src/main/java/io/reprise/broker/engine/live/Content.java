@@ -5,9 +5,9 @@ import io.reprise.broker.engine.deliver.StoredContent;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.SubjectPosition;
-import io.reprise.broker.model.memory.SharedBytes;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
+import io.reprise.broker.model.spi.memory.SharedBytes;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

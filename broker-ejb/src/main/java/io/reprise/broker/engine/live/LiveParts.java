@@ -3,7 +3,7 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.engine.deliver.DispatchTimer;
 import io.reprise.broker.engine.deliver.MessageReader;
 import io.reprise.broker.model.management.VpnSettings;
-import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;

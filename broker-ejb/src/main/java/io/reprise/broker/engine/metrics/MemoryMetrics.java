@@ -3,9 +3,9 @@ package io.reprise.broker.engine.metrics;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.reprise.broker.model.memory.MemoryBudget;
-import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.model.spi.ThreadFailures;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
+import io.reprise.broker.model.spi.memory.MemoryUse;
 import java.util.EnumSet;
 
 /** The metrics of the memory budget and of failed threads. They have no VPN label, because all VPNs share both. */

@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.model.memory.MemoryAccount;
 import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.spi.memory.MemoryAccount;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

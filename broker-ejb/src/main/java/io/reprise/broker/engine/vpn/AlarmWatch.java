@@ -5,7 +5,7 @@ import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.state.VpnFigures;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;
-import io.reprise.broker.model.management.Alarms;
+import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;
 import java.time.Instant;

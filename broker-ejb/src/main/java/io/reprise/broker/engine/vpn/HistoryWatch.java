@@ -2,7 +2,7 @@ package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.duty.Duty;
 import io.reprise.broker.model.management.AlarmCode;
-import io.reprise.broker.model.management.Alarms;
+import io.reprise.broker.model.spi.management.Alarms;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Map;

@@ -8,7 +8,7 @@ import io.reprise.broker.engine.redelivery.ConsumerPolicy;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.AlarmCode;
-import io.reprise.broker.model.management.Alarms;
+import io.reprise.broker.model.spi.management.Alarms;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Map;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.AlarmView;
-import io.reprise.broker.model.management.Alarms;
+import io.reprise.broker.model.spi.management.Alarms;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

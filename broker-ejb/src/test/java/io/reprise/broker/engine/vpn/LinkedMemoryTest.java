@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.memory.MemoryBudget;
-import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
+import io.reprise.broker.model.spi.memory.MemoryUse;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.state.StorageFigures;
 import io.reprise.broker.model.management.AlarmCode;
-import io.reprise.broker.model.management.Alarms;
+import io.reprise.broker.model.spi.management.Alarms;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.reprise.broker.model.logging;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.model.management.EventCode;
-import io.reprise.broker.model.management.Events;
+import io.reprise.broker.model.spi.management.EventCode;
+import io.reprise.broker.model.spi.management.Events;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.logging.Logger;

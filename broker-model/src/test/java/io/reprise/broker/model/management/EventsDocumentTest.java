@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.documentation.CheckedInDocument;
 import io.reprise.broker.model.documentation.MarkdownTable;
+import io.reprise.broker.model.spi.management.Alarms;
+import io.reprise.broker.model.spi.management.EventCode;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;

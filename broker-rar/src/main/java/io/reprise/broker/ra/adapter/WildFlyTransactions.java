@@ -2,8 +2,8 @@ package io.reprise.broker.ra.adapter;
 
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;
-import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.ra.environment.Works;
 import io.reprise.broker.ra.xa.TransactionHost;
 import java.lang.management.ManagementFactory;

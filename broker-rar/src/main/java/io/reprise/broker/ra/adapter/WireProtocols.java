@@ -1,7 +1,7 @@
 package io.reprise.broker.ra.adapter;
 
 import io.reprise.broker.model.spi.BrokerSpi;
-import io.reprise.broker.model.wire.Protocol;
+import io.reprise.broker.model.spi.wire.Protocol;
 import io.reprise.broker.ra.amqp.AmqpTransport;
 import io.reprise.broker.ra.mqtt.MqttProtocol;
 import io.reprise.broker.ra.wire.WireContext;

@@ -8,7 +8,7 @@ import io.reprise.broker.model.spi.QueuedPublisher;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConnectionEnd;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
-import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.ra.wire.WireClient;
 import io.reprise.broker.ra.wire.WireConnection;
 import java.util.HashMap;

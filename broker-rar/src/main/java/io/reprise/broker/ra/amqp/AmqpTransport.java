@@ -5,7 +5,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.ra.amqp.message.Address;
 import io.reprise.broker.ra.jms.ClientIds;
 import io.reprise.broker.ra.wire.WireClient;

@@ -3,7 +3,7 @@ package io.reprise.broker.ra.amqp;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
-import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.ra.wire.WireConnection;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerHandler;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.NetworkReceiver;
-import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.ra.jms.ConsumerRequest;
 import java.util.Objects;
 import org.apache.qpid.protonj2.engine.OutgoingDelivery;

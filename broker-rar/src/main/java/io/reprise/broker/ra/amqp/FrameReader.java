@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.ra.wire.WireConnection;
 import java.util.List;
 import java.util.function.Consumer;

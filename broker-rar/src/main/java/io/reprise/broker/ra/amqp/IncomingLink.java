@@ -2,7 +2,7 @@ package io.reprise.broker.ra.amqp;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.ra.wire.WireSettings;
 import java.io.ByteArrayOutputStream;
 import org.apache.qpid.protonj2.engine.IncomingDelivery;

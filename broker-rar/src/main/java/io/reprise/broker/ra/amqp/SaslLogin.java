@@ -3,7 +3,7 @@ package io.reprise.broker.ra.amqp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.ra.wire.WireClient;
 import io.reprise.broker.ra.wire.WireConnection;
 import java.util.function.Consumer;

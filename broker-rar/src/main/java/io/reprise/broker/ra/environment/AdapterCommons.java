@@ -1,9 +1,9 @@
 package io.reprise.broker.ra.environment;
 
-import io.reprise.broker.model.management.Activations;
-import io.reprise.broker.model.management.Alarms;
-import io.reprise.broker.model.management.Events;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.management.Activations;
+import io.reprise.broker.model.spi.management.Alarms;
+import io.reprise.broker.model.spi.management.Events;
 import io.reprise.broker.ra.wire.WireServer;
 import io.reprise.broker.ra.xa.BranchRegistry;
 import java.util.function.Supplier;

@@ -1,8 +1,8 @@
 package io.reprise.broker.ra.environment;
 
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.access.Credentials;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.access.Credentials;
 
 /**
  * A user name and its password as an application or its configuration gives them. Immutable.

@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
-import io.reprise.broker.model.management.ManagedActivation;
+import io.reprise.broker.model.spi.management.ManagedActivation;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot;
 
 /** A deployed bean, from {@code endpointActivation} to {@code endpointDeactivation}. Thread-safe. */

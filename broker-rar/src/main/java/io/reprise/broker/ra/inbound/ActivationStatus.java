@@ -1,7 +1,7 @@
 package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.management.ActivationState;
+import io.reprise.broker.model.spi.management.ActivationState;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Instant;

@@ -13,7 +13,7 @@ import io.netty.handler.codec.mqtt.MqttSubscribeMessage;
 import io.netty.handler.codec.mqtt.MqttUnsubscribeMessage;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.session.SessionChange;
-import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.model.spi.wire.CloseReason;
 import org.jspecify.annotations.Nullable;
 
 /** A session from CONNACK to the end of that connection. Used only on its {@link Session}'s executor. */

@@ -12,7 +12,7 @@ import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.netty.handler.codec.mqtt.MqttPublishMessage;
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.ra.wire.WireConnection;
 import io.reprise.broker.ra.wire.WireHandler;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.mqtt;
 
-import io.reprise.broker.model.mqtt.MqttSessions;
+import io.reprise.broker.model.spi.mqtt.MqttSessions;
 import io.reprise.broker.model.work.SerialWork;
 import io.reprise.broker.ra.wire.WireConnection;
 import io.reprise.broker.ra.wire.WireContext;

@@ -1,7 +1,7 @@
 package io.reprise.broker.ra.mqtt;
 
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.model.spi.wire.CloseReason;
 import java.util.OptionalInt;
 
 /** The reason codes that the broker sends [MQTT 5 §2.4]. */

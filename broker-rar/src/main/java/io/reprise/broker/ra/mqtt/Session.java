@@ -3,7 +3,7 @@ package io.reprise.broker.ra.mqtt;
 import io.netty.handler.codec.mqtt.MqttMessage;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.model.work.SerialWork;
 import java.util.Deque;
 import java.util.OptionalLong;

@@ -1,8 +1,8 @@
 package io.reprise.broker.ra.mqtt;
 
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.mqtt.MqttSessionView;
-import io.reprise.broker.model.mqtt.MqttSessions;
+import io.reprise.broker.model.spi.mqtt.MqttSessionView;
+import io.reprise.broker.model.spi.mqtt.MqttSessions;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;

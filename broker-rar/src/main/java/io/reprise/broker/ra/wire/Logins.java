@@ -1,12 +1,12 @@
 package io.reprise.broker.ra.wire;
 
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.access.Credentials;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.access.Credentials;
+import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.wire.CloseReason;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.wire;
 
-import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.model.spi.wire.CloseReason;
 
 /** The protocol's side of one connection. */
 public interface WireHandler {

@@ -3,7 +3,7 @@ package io.reprise.broker.ra.wire;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
-import io.reprise.broker.model.wire.Protocol;
+import io.reprise.broker.model.spi.wire.Protocol;
 import java.util.List;
 
 /** Declares the listeners' system properties; {@code docs/listener-settings.md} is generated from here. */

@@ -4,7 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeValues;
-import io.reprise.broker.model.wire.ListenerView;
+import io.reprise.broker.model.spi.wire.ListenerView;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.model.spi.wire.CloseReason;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;

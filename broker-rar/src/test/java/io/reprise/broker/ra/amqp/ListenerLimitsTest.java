@@ -3,7 +3,7 @@ package io.reprise.broker.ra.amqp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.model.wire.CloseReason;
+import io.reprise.broker.model.spi.wire.CloseReason;
 import jakarta.jms.JMSContext;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,14 +2,14 @@ package io.reprise.broker.ra.fake;
 
 import io.reprise.broker.engine.vpn.InMemoryCluster;
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.access.Credentials;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.access.Credentials;
+import io.reprise.broker.model.spi.wire.Protocol;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.wire.Protocol;
 import io.reprise.broker.ra.adapter.WireProtocols;
 import io.reprise.broker.ra.wire.WireHost;
 import io.reprise.broker.ra.wire.WireServer;

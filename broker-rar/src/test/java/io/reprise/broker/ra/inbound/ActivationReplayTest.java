@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.ActivationState;
-import io.reprise.broker.model.management.ActivationView;
-import io.reprise.broker.model.management.Activations;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.management.ActivationState;
+import io.reprise.broker.model.spi.management.ActivationView;
+import io.reprise.broker.model.spi.management.Activations;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.management.ActivationState;
-import io.reprise.broker.model.management.ActivationView;
-import io.reprise.broker.model.management.Activations;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.AlarmView;
-import io.reprise.broker.model.management.Alarms;
+import io.reprise.broker.model.spi.management.ActivationState;
+import io.reprise.broker.model.spi.management.ActivationView;
+import io.reprise.broker.model.spi.management.Activations;
+import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot;

@@ -4,7 +4,7 @@ import static io.reprise.broker.engine.vpn.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.model.wire.Protocol;
+import io.reprise.broker.model.spi.wire.Protocol;
 import io.reprise.broker.ra.fake.TwoNodes;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.InvalidClientIDRuntimeException;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.access.Credentials;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.access.Credentials;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.mqtt.MqttSessions;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ClusterSpi;
+import io.reprise.broker.model.spi.mqtt.MqttSessions;
+import io.reprise.broker.model.spi.wire.Protocol;
 import io.reprise.broker.model.testing.MqttPeer;
-import io.reprise.broker.model.wire.Protocol;
 import io.reprise.broker.ra.fake.TwoNodes;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.documentation.CheckedInDocument;
 import io.reprise.broker.model.documentation.MarkdownTable;
-import io.reprise.broker.model.wire.ListenerView;
+import io.reprise.broker.model.spi.wire.ListenerView;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;

@@ -5,7 +5,7 @@ import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.live.SubjectPosition;
-import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.broker.EngineResource;

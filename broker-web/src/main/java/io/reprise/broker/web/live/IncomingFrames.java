@@ -1,7 +1,7 @@
 package io.reprise.broker.web.live;
 
-import io.reprise.broker.model.memory.MemoryAccount;
-import io.reprise.broker.model.memory.MemoryUse;
+import io.reprise.broker.model.spi.memory.MemoryAccount;
+import io.reprise.broker.model.spi.memory.MemoryUse;
 import io.reprise.broker.web.undertow.SocketBackPressure;
 import jakarta.websocket.CloseReason;
 import jakarta.websocket.MessageHandler;

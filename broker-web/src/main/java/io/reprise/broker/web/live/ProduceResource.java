@@ -2,12 +2,12 @@ package io.reprise.broker.web.live;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;

@@ -1,6 +1,6 @@
 package io.reprise.broker.web.live;
 
-import io.reprise.broker.model.memory.MemoryAccount;
+import io.reprise.broker.model.spi.memory.MemoryAccount;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;

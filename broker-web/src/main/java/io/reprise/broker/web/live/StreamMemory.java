@@ -1,8 +1,8 @@
 package io.reprise.broker.web.live;
 
-import io.reprise.broker.model.memory.MemoryAccount;
-import io.reprise.broker.model.memory.MemoryBudget;
-import io.reprise.broker.model.memory.MemoryUse;
+import io.reprise.broker.model.spi.memory.MemoryAccount;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
+import io.reprise.broker.model.spi.memory.MemoryUse;
 import io.reprise.broker.web.undertow.ClientConnection;
 import java.util.function.Consumer;
 

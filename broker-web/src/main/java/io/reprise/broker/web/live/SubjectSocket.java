@@ -3,7 +3,7 @@ package io.reprise.broker.web.live;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.undertow.SocketBackPressure;

@@ -4,7 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveSubjects;
-import io.reprise.broker.model.memory.MemoryBudget;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.error.ServletAnswers;
 import io.reprise.broker.web.security.Callers;

@@ -2,9 +2,9 @@ package io.reprise.broker.web.push;
 
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.management.PushFigures;
-import io.reprise.broker.model.memory.MemoryAccount;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.management.PushFigures;
+import io.reprise.broker.model.spi.memory.MemoryAccount;
 import java.util.List;
 
 /** One message on its way. One thread at a time. */

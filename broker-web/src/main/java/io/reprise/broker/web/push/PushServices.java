@@ -1,7 +1,7 @@
 package io.reprise.broker.web.push;
 
-import io.reprise.broker.model.management.Alarms;
-import io.reprise.broker.model.management.PushBoard;
+import io.reprise.broker.model.spi.management.Alarms;
+import io.reprise.broker.model.spi.management.PushBoard;
 import io.reprise.broker.web.settings.AllowedTargets;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;

@@ -2,10 +2,10 @@ package io.reprise.broker.web.push;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.management.Alarms;
-import io.reprise.broker.model.management.PushBoard;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ThreadFailures;
+import io.reprise.broker.model.spi.management.Alarms;
+import io.reprise.broker.model.spi.management.PushBoard;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.broker.JndiBrokerSource;
 import io.reprise.broker.web.broker.WebThreads;

@@ -1,7 +1,7 @@
 package io.reprise.broker.web.receive;
 
-import io.reprise.broker.model.memory.MemoryBudget;
 import io.reprise.broker.model.spi.ClusterSpi;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.json.JsonText;

@@ -1,7 +1,7 @@
 package io.reprise.broker.web.receive;
 
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.memory.MemoryAccount;
+import io.reprise.broker.model.spi.memory.MemoryAccount;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.reprise.broker.web.security;
 
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.access.CredentialCheck;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.spi.access.CredentialCheck;
 import java.util.Optional;
 import org.wildfly.security.auth.server.RealmUnavailableException;
 import org.wildfly.security.auth.server.SecurityDomain;

@@ -1,9 +1,9 @@
 package io.reprise.broker.web.security;
 
-import io.reprise.broker.model.access.CredentialCheck;
-import io.reprise.broker.model.access.Credentials;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.spi.access.CredentialCheck;
+import io.reprise.broker.model.spi.access.Credentials;
 import io.reprise.broker.web.broker.JndiBrokerSource;
 import io.reprise.broker.web.broker.WebThreads;
 import jakarta.servlet.ServletContextEvent;

@@ -2,9 +2,9 @@ package io.reprise.broker.web.undertow;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.memory.MemoryAccount;
-import io.reprise.broker.model.memory.MemoryBudget;
-import io.reprise.broker.model.memory.MemoryUse;
+import io.reprise.broker.model.spi.memory.MemoryAccount;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
+import io.reprise.broker.model.spi.memory.MemoryUse;
 import org.jspecify.annotations.Nullable;
 
 /** Charges a response with messages to the memory budget until it is written. Created on the request's thread; thread-safe. */

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.model.memory.MemoryBudget;
-import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
+import io.reprise.broker.model.spi.memory.MemoryUse;
 import io.reprise.broker.web.HttpCalls;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.MemoryShortage;

@@ -3,10 +3,10 @@ package io.reprise.broker.web.management;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.management.ActivationState;
-import io.reprise.broker.model.management.ActivationView;
-import io.reprise.broker.model.management.Activations;
-import io.reprise.broker.model.management.ManagedActivation;
+import io.reprise.broker.model.spi.management.ActivationState;
+import io.reprise.broker.model.spi.management.ActivationView;
+import io.reprise.broker.model.spi.management.Activations;
+import io.reprise.broker.model.spi.management.ManagedActivation;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.vpn.InMemoryCluster;
 import io.reprise.broker.model.management.AlarmCode;
-import io.reprise.broker.model.management.Alarms;
+import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestEngine;

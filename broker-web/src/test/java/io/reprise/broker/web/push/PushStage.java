@@ -3,14 +3,14 @@ package io.reprise.broker.web.push;
 import static io.reprise.broker.web.Waiting.await;
 
 import io.reprise.broker.model.management.AlarmCode;
-import io.reprise.broker.model.management.Alarms;
-import io.reprise.broker.model.management.PushBoard;
 import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.management.Alarms;
+import io.reprise.broker.model.spi.management.PushBoard;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.TestEngine;
 import io.reprise.broker.web.TestQueue;

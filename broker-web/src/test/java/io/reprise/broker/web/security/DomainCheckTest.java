@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.access.Credentials;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.access.Credentials;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -10,7 +10,7 @@ import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.wire.Listeners;
-import io.reprise.broker.model.wire.Protocol;
+import io.reprise.broker.model.spi.wire.Protocol;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
 import java.net.URI;

@@ -3,7 +3,7 @@ package io.reprise.broker.it.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.model.wire.Protocol;
+import io.reprise.broker.model.spi.wire.Protocol;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

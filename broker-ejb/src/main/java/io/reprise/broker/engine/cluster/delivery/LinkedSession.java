@@ -2,13 +2,13 @@ package io.reprise.broker.engine.cluster.delivery;
 
 import io.reprise.broker.engine.cluster.delivery.SessionInbox.Arrival;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.memory.MemoryAccount;
-import io.reprise.broker.model.memory.MemoryUse;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.RemoteSession;
+import io.reprise.broker.model.spi.memory.MemoryAccount;
+import io.reprise.broker.model.spi.memory.MemoryUse;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.reprise.broker.engine.cluster.delivery;
 
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.memory.MemoryAccount;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.spi.memory.MemoryAccount;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;

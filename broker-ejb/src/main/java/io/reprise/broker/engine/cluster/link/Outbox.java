@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.cluster.link;
 
-import io.reprise.broker.model.memory.MemoryAccount;
 import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.work.SerialWork;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;

@@ -2,9 +2,9 @@ package io.reprise.broker.web.management.client;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.ActivationView;
-import io.reprise.broker.model.management.Activations;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.management.ActivationView;
+import io.reprise.broker.model.spi.management.Activations;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;

@@ -2,8 +2,8 @@ package io.reprise.broker.web.management.client;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.mqtt.MqttSessionView;
-import io.reprise.broker.model.mqtt.MqttSessions;
+import io.reprise.broker.model.spi.mqtt.MqttSessionView;
+import io.reprise.broker.model.spi.mqtt.MqttSessions;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;

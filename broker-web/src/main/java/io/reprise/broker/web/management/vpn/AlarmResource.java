@@ -1,8 +1,8 @@
 package io.reprise.broker.web.management.vpn;
 
 import io.reprise.broker.model.management.AlarmView;
-import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.VpnCall;

@@ -1,7 +1,7 @@
 package io.reprise.broker.it.suite;
 
-import io.reprise.broker.model.wire.ListenerView;
-import io.reprise.broker.model.wire.Protocol;
+import io.reprise.broker.model.spi.wire.ListenerView;
+import io.reprise.broker.model.spi.wire.Protocol;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package io.reprise.broker.it.run;
 
 import io.reprise.broker.it.process.FreePort;
-import io.reprise.broker.model.wire.Protocol;
+import io.reprise.broker.model.spi.wire.Protocol;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

@@ -16,7 +16,7 @@ import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SubjectClient;
-import io.reprise.broker.model.wire.Protocol;
+import io.reprise.broker.model.spi.wire.Protocol;
 import java.io.PrintStream;
 import java.net.URI;
 import java.time.Duration;

@@ -1,0 +1,40 @@
+package io.reprise.broker.model.spi.memory;
+
+import java.time.Duration;
+import java.util.Locale;
+
+/** What a buffer holds. This decides what happens to it when the budget is used up; see docs/memory.md. */
+public enum MemoryUse {
+    /** Messages that wait for live subscribers. */
+    LIVE(Duration.ofMillis(100)),
+    /** Encoded data that a connection has not taken yet. */
+    OUTBOUND(Duration.ofMillis(100)),
+    /** Messages that an HTTP consumer or a webhook target is processing. */
+    UNSETTLED(Duration.ofSeconds(5)),
+    /** Partly received messages, unconfirmed publishes and open transactions. */
+    INBOUND(Duration.ofSeconds(5)),
+    /** Copies of stored data. */
+    CACHE(Duration.ZERO),
+    /** Work that waits inside the broker or for another node. It has bounds of its own, and is never shed. */
+    QUEUED(Duration.ZERO);
+
+    private final long stallNanos;
+
+    MemoryUse(Duration stall) {
+        this.stallNanos = stall.toNanos();
+    }
+
+    /** How long a client may make no progress before it counts as stalled. */
+    long stallNanos() {
+        return stallNanos;
+    }
+
+    public boolean belongsToClient() {
+        return this != CACHE && this != QUEUED;
+    }
+
+    /** Its label in metrics. */
+    public String slug() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,27 @@
+package io.reprise.broker.model.spi.memory;
+
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** An object that many accounts of one use may hold. The budget is charged once, for as long as any of them does. Thread-safe. */
+public final class SharedBytes {
+    private final long bytes;
+    private final AtomicInteger holders = new AtomicInteger();
+
+    public SharedBytes(long bytes) {
+        this.bytes = bytes;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    /** Returns whether this is the first holder. */
+    boolean hold() {
+        return holders.getAndIncrement() == 0;
+    }
+
+    /** Returns whether this was the last holder. */
+    boolean release() {
+        return holders.decrementAndGet() == 0;
+    }
+}

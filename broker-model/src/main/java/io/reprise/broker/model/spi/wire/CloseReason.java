@@ -1,0 +1,26 @@
+package io.reprise.broker.model.spi.wire;
+
+import java.util.Locale;
+
+/** Why an AMQP or MQTT connection ended. */
+public enum CloseReason {
+    CLIENT_CLOSED,
+    /** The socket closed without the protocol's closing handshake. */
+    CONNECTION_LOST,
+    PROTOCOL_ERROR,
+    LIMIT_EXCEEDED,
+    TIMEOUT,
+    /** The credentials were wrong, or the right to connect is missing or was revoked. */
+    LOGIN_REFUSED,
+    /** The server is suspended, or the VPN is not served. */
+    UNAVAILABLE,
+    TAKEN_OVER,
+    ADMINISTRATOR,
+    SHUTDOWN,
+    INTERNAL_ERROR;
+
+    /** The name in logs and metrics. */
+    public String slug() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,14 @@
+package io.reprise.broker.model.spi.wire;
+
+import java.util.Locale;
+
+/** A messaging protocol for which the broker opens its own ports. */
+public enum Protocol {
+    AMQP,
+    MQTT;
+
+    /** The name in settings, metrics and URIs. */
+    public String slug() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
