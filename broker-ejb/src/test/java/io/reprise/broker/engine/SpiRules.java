@@ -103,7 +103,8 @@ public final class SpiRules {
 
     private static boolean isDeprecated(JavaAccess<?> access) {
         JavaClass owner = access.getTargetOwner();
-        return owner.getPackageName().startsWith("io.reprise.")
+        return !access.getOrigin().isAnnotatedWith(Deprecated.class)
+                && owner.getPackageName().startsWith("io.reprise.")
                 && (isDeprecated(owner) || access.getTarget().isAnnotatedWith(Deprecated.class));
     }
 

@@ -14,7 +14,6 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -180,10 +179,10 @@ public final class TestEngine implements AutoCloseable {
         spy.restore(VpnSpi.class, "commit", "submit");
     }
 
-    /** Runs a competing change just before the next call of a {@link AdministrationSpi} method. */
-    public void beforeNext(String method, Runnable change) {
-        spy.intercept(AdministrationSpi.class, method, call -> {
-            spy.restore(AdministrationSpi.class, method);
+    /** Runs a competing change just before the next call of a method. */
+    public void beforeNext(Class<?> type, String method, Runnable change) {
+        spy.intercept(type, method, call -> {
+            spy.restore(type, method);
             change.run();
             return call.proceed();
         });

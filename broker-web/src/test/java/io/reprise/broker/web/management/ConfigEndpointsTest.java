@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import jakarta.json.JsonObject;
@@ -328,7 +329,11 @@ class ConfigEndpointsTest {
     }
 
     private void changeBefore(String method, Map<String, ?> change) {
-        server.engine().beforeNext(method, () -> server.engine().changeEndpoint(EndpointKind.QUEUE, "q", change));
+        server.engine()
+                .beforeNext(
+                        VpnEndpoints.class,
+                        method,
+                        () -> server.engine().changeEndpoint(EndpointKind.QUEUE, "q", change));
     }
 
     private List<String> queueNames() {

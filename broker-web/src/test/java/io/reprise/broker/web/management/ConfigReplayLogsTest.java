@@ -2,6 +2,7 @@ package io.reprise.broker.web.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.ReplayLogView;
@@ -151,7 +152,11 @@ class ConfigReplayLogsTest {
     void twoAdministratorsChangesOfDifferentAttributesBothStay() {
         create();
         ReplayLogSettings other = view().settings().with(ReplayLogAttributes.INGRESS_ENABLED, true);
-        server.engine().beforeNext("changeReplayLog", () -> server.vpn().changeReplayLog("all", other, -1));
+        server.engine()
+                .beforeNext(
+                        ReplayLogAdministration.class,
+                        "changeReplayLog",
+                        () -> server.vpn().changeReplayLog("all", other, -1));
 
         server.as("admin").json("PATCH", LOG, "{'maxSpoolUsage':7}");
 

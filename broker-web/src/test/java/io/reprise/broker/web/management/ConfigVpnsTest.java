@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;
 import org.junit.jupiter.api.Test;
@@ -78,7 +79,9 @@ class ConfigVpnsTest {
     @Test
     void twoAdministratorsChangesOfDifferentAttributesBothStay() {
         VpnSettings other = settings().with(VpnAttributes.REJECT_UNMATCHED, true);
-        server.engine().beforeNext("changeVpn", () -> server.vpn().changeVpn(other, -1));
+        server.engine()
+                .beforeNext(
+                        AdministrationSpi.class, "changeVpn", () -> server.vpn().changeVpn(other, -1));
 
         server.as("admin").json("PATCH", VPN, "{'maxMsgSpoolUsage':7}");
 

@@ -3,6 +3,7 @@ package io.reprise.broker.web.management;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.Answer;
@@ -62,7 +63,10 @@ class EndpointSearchTest {
     @Test
     void skipsAQueueThatIsDeletedDuringTheSort() {
         server.engine()
-                .beforeNext("endpointStatistics", () -> server.vpn().deleteEndpoint(EndpointKind.QUEUE, "Orders/eu"));
+                .beforeNext(
+                        VpnEndpoints.class,
+                        "endpointStatistics",
+                        () -> server.vpn().deleteEndpoint(EndpointKind.QUEUE, "Orders/eu"));
 
         assertThat(server.as("monitor").get(QUEUES + "sort=depth&count=1").column("queueName"))
                 .containsExactly("audit");
