@@ -66,9 +66,15 @@ final class Conservation {
         }
         EndpointLedger queue = copy.endpoint.deadMessageQueue().orElseThrow();
         Copy letter = copy.deadLetteredTo(queue);
-        return list(queue).stream().filter(view -> isListedBy(letter, view)).count()
+        // Only new arrivals are compared, because an older copy may have left the queue in the same step.
+        return list(queue).stream()
+                        .filter(view -> queue.copies.stream().noneMatch(known -> known.msgId == view.msgId()))
+                        .filter(view -> isListedBy(letter, view))
+                        .count()
                 > queue.copies.stream()
-                        .filter(known -> known.sent == copy.sent && known.firstOrigin.equals(letter.firstOrigin))
+                        .filter(known -> known.msgId == 0
+                                && known.sent == copy.sent
+                                && known.firstOrigin.equals(letter.firstOrigin))
                         .count();
     }
 
