@@ -422,12 +422,8 @@ class AccessAttackTest {
         broker.createQueue("q", owned("alice", Permission.CONSUME));
         MessageVpn bob = acl.as("bob");
         broker.script.once((entry, really) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
-        Tenure before = broker.life.tenure();
         publish(broker.vpn, "#P2P/QUE/q");
-        Awaitility.await().until(() -> {
-            Tenure now = broker.life.tenureOrNull();
-            return now != null && now != before;
-        });
+        broker.awaitServing();
         Flow flow = bind(bob, "q");
         flow.openSession();
 
@@ -492,7 +488,7 @@ class AccessAttackTest {
             String rules = flip % 2 == 0
                     ? "'publishTopicDefaultAction':'allow','publishTopicExceptions':[{'publishTopicException':'secret'}]"
                     : "'publishTopicDefaultAction':'disallow'";
-            definitions()
+            broker.definitions()
                     .importDocument(
                             DefinitionTexts.ofDefault(
                                     ",'aclProfiles':[{'aclProfileName':'u','clientConnectDefaultAction':'allow',"
@@ -512,21 +508,5 @@ class AccessAttackTest {
         } catch (BrokerException denied) {
             return true;
         }
-    }
-
-    private EngineDefinitions definitions() {
-        return new EngineDefinitions(
-                new EngineDefinitions.Vpns() {
-                    @Override
-                    public VpnLife find(String name) {
-                        return broker.life;
-                    }
-
-                    @Override
-                    public void create(VpnName name, VpnSettings settings) {
-                        throw new AssertionError("VPN " + name + " is made");
-                    }
-                },
-                broker.clock);
     }
 }

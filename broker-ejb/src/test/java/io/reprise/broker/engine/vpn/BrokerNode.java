@@ -51,7 +51,7 @@ final class BrokerNode implements AutoCloseable {
                 .withPublishTimeout(Duration.ofMinutes(2))
                 .build();
         broker = EngineBroker.openSoon(database, EngineThreads.start(pools), settings, InstantSource.system());
-        EngineBroker.startFeatures(FeatureHost.of(() -> broker));
+        EngineInternals.startFeatures(broker);
     }
 
     /** Creates a schema for {@link #USER}, who cannot override {@code read_only} as an administrator can. */
@@ -77,7 +77,7 @@ final class BrokerNode implements AutoCloseable {
     }
 
     boolean serves(String vpn) {
-        return broker.vpnNames().contains(vpn) && broker.life(vpn).isReady();
+        return EngineInternals.isReady(broker, vpn);
     }
 
     BrokerNode withQueue() {

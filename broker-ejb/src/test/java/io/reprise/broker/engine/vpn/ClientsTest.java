@@ -103,7 +103,7 @@ class ClientsTest {
 
     @Test
     void whatIsRefusedBeforeItComesToTheCommitterIsCountedToo() {
-        broker.life.stop(SOON);
+        broker.stop(SOON);
 
         shop.commit(WorkUnit.publishing(message("q", "late")));
 

@@ -61,7 +61,7 @@ class DamagedVpnTest {
         restartAfter(damage);
         long entries = sql("SELECT COUNT(*) FROM log_entry WHERE vpn = 'orders'");
 
-        node.broker.life(VPN).tryOpen();
+        EngineInternals.tryOpen(node.broker, VPN);
 
         assertThat(sql("SELECT COUNT(*) FROM log_entry WHERE vpn = 'orders'")).isEqualTo(entries);
         assertThat(node.broker.definitions().export(List.of("default", VPN))).isEqualTo(before);
@@ -78,7 +78,7 @@ class DamagedVpnTest {
 
         assertThat(node.api.administration(VPN).repairLog(false).lostMsgs()).isEqualTo(1);
 
-        await().until(node.broker.life(VPN)::isReady);
+        await().until(() -> EngineInternals.isReady(node.broker, VPN));
         assertThat(node.api
                         .administration(VPN)
                         .messages(EndpointKind.QUEUE, "q")

@@ -372,7 +372,7 @@ class DeliveryRaceTest {
             }
         }
         if (round == 2) {
-            broker.life.drain(Duration.ZERO);
+            broker.drainForStop(Duration.ZERO);
         }
 
         awaitAll(waiting);

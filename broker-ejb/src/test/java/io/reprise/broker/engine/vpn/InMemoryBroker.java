@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.engine.commit.VpnCore;
+import java.util.Objects;
 import io.reprise.broker.engine.cluster.ClusterMember;
 import io.reprise.broker.engine.cluster.InMemoryNetwork;
 import io.reprise.broker.engine.configuration.EngineSettings;
@@ -76,7 +78,7 @@ public final class InMemoryBroker implements AutoCloseable {
         ports.add(port);
         ClusterMember member = new ClusterMember(port, own.node(), workers -> task -> track(workers, task));
         EngineBroker node = EngineBroker.openSoon(() -> catalog, threads, own, clock, member);
-        EngineBroker.startFeatures(FeatureHost.of(() -> node));
+        EngineInternals.startFeatures(node);
         InMemoryCluster.soon().until(() -> node.forClients().health().stream().allMatch(HealthCheck::up));
         return node;
     }
@@ -124,12 +126,12 @@ public final class InMemoryBroker implements AutoCloseable {
 
     /** Waits until everything submitted to the VPN so far is stored and applied. Does nothing if the VPN is not served. */
     public void flush(String vpn) {
-        Tenure tenure = broker.life(vpn).tenureOrNull();
-        if (tenure != null && linkedNode != null) {
+        VpnCore core = EngineInternals.core(broker, vpn);
+        if (core != null && linkedNode != null) {
             // Follows the earlier frames to the owner, and waits for its committer.
             broker().vpn(vpn).preparedBranches();
-        } else if (tenure != null) {
-            tenure.core().atBoundary(state -> true);
+        } else if (core != null) {
+            core.atBoundary(state -> true);
         }
     }
 
@@ -148,11 +150,10 @@ public final class InMemoryBroker implements AutoCloseable {
 
     /** Fences the VPN's store and waits until the VPN is served again. This ends its flows and temporary endpoints. */
     public void reopen(String vpn) {
-        VpnLife life = broker.life(vpn);
-        Tenure before = life.tenure();
+        VpnCore before = Objects.requireNonNull(EngineInternals.core(broker, vpn));
         store(vpn).takeOver();
         Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
-            Tenure now = life.tenureOrNull();
+            VpnCore now = EngineInternals.core(broker, vpn);
             return now != null && now != before;
         });
         if (linkedNode != null) {

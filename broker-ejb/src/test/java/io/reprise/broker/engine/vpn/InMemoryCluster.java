@@ -173,7 +173,7 @@ public final class InMemoryCluster implements AutoCloseable {
                             .build(),
                     environment.clock(),
                     new ClusterMember(port, transactionNodeId, environment::linkWorkers));
-            EngineBroker.startFeatures(FeatureHost.of(() -> engine));
+            EngineInternals.startFeatures(engine);
             return new Run(engine, port, pools);
         }
 
@@ -216,9 +216,7 @@ public final class InMemoryCluster implements AutoCloseable {
         }
 
         public boolean owns(String vpn) {
-            Tenure tenure =
-                    engine().vpnNames().contains(vpn) ? engine().life(vpn).tenureOrNull() : null;
-            return tenure != null && tenure.store() == catalog.store(vpn);
+            return engine().vpnNames().contains(vpn) && EngineInternals.servesFrom(engine(), vpn, () -> catalog.store(vpn));
         }
 
         /** Stops the heartbeats and leaves the other nodes' view unawares. The engine's threads keep running until they are fenced. */

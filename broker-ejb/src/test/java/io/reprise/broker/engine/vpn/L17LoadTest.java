@@ -61,7 +61,7 @@ class L17LoadTest {
         assertThat(consumer.get(100, TimeUnit.SECONDS)).isEqualTo(PUBLISHERS * MESSAGES + MESSAGES / 5);
         assertThat(duties.get(100, TimeUnit.SECONDS)).isTrue();
         assertThat(broker.core().store().epoch()).isEqualTo(epoch);
-        assertThat(broker.life.counters().overQuota()).isZero();
+        assertThat(broker.counters().overQuota()).isZero();
         assertThat(broker.administration.replayLog().status().trimmedMsgs()).isGreaterThan(MESSAGES);
     }
 

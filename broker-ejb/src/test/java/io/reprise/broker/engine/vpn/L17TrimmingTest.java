@@ -149,7 +149,7 @@ class L17TrimmingTest {
         assertTooBig(broker.vpn.commit(new WorkUnit().publish(sized(600_000)).publish(sized(600_000))));
 
         broker.awaitCommitter();
-        assertThat(broker.life.counters().overQuota()).isEqualTo(3);
+        assertThat(broker.counters().overQuota()).isEqualTo(3);
         assertThat(broker.events.count(EventCode.REPLAY_LOG_OVER_QUOTA, "default"))
                 .isEqualTo(3);
         assertThat(log().ids()).hasSize(1);
@@ -171,7 +171,7 @@ class L17TrimmingTest {
 
         assertThat(log().ids()).last().isEqualTo(lastId());
         assertThat(log().usageBytes()).isLessThanOrEqualTo(LINE_BYTES);
-        assertThat(broker.life.counters().overQuota()).isZero();
+        assertThat(broker.counters().overQuota()).isZero();
     }
 
     @Test
@@ -230,7 +230,7 @@ class L17TrimmingTest {
 
         assertThat(broker.spooled("q")).isEqualTo(1);
         assertThat(log().ids()).isEmpty();
-        assertThat(broker.life.counters().overQuota()).isEqualTo(2);
+        assertThat(broker.counters().overQuota()).isEqualTo(2);
         broker.releaseLogRoom();
         publish(200_000).orThrow();
         assertThat(broker.vpn.preparedBranches()).isEmpty();

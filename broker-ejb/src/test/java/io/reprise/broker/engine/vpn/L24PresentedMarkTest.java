@@ -200,7 +200,7 @@ class L24PresentedMarkTest {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         session.giveBack(next(session));
-        broker.life.drain(TestVpn.SOON);
+        broker.drainForStop(TestVpn.SOON);
         broker = broker.restarted();
         long commits = broker.lastCommitNo();
 
@@ -219,7 +219,7 @@ class L24PresentedMarkTest {
         broker.publish("q", "m");
         next(broker.consume("q"));
 
-        broker.life.drain(Duration.ZERO);
+        broker.drainForStop(Duration.ZERO);
         broker = broker.restarted();
 
         assertThat(next(broker.consume("q")).deliveryCount()).isEqualTo(2);

@@ -159,7 +159,7 @@ class L3CommitterTest {
         assertThat(waiting.await())
                 .isInstanceOfSatisfying(
                         Rejected.class, rejected -> assertThat(rejected.code()).isEqualTo(ErrorCode.STEPPED_DOWN));
-        Awaitility.await().atMost(SOON).until(() -> broker.life.status() == VpnStatus.FENCED);
+        Awaitility.await().atMost(SOON).until(() -> broker.isFenced());
         assertThat(broker.publish("q", "z"))
                 .isInstanceOfSatisfying(
                         Rejected.class, rejected -> assertThat(rejected.code()).isEqualTo(ErrorCode.STEPPED_DOWN));

@@ -60,7 +60,7 @@ class L6ConfigurationCommandTest {
                 .satisfies(e -> assertCode(e, ErrorCode.INTERNAL_ERROR));
 
         broker.createQueue("q", "q");
-        assertThat(broker.life.status()).isEqualTo(VpnStatus.ACTIVE);
+        assertThat(broker.isActive()).isTrue();
     }
 
     @Test

@@ -42,7 +42,7 @@ class LostDeliveryTest {
         broker.duties.holdRetries();
         broker.takenOverByAnother();
         broker.publish("elsewhere", "detects the takeover");
-        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> broker.life.status() == VpnStatus.FENCED);
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> broker.isFenced());
         broker.otherIsGone();
         broker.duties.retry();
         broker.vpn.commit(handle(TestVpn.next(broker.consume("in")), "fresh")).orThrow();

@@ -300,7 +300,7 @@ abstract class RedeliveryWorld implements AutoCloseable {
     void restartClean() {
         consumers.forEach(this::returnAll);
         Map<Queue, Long> before = observer.suspects(broker);
-        broker.life.drain(TestVpn.SOON);
+        broker.drainForStop(TestVpn.SOON);
         broker = broker.restarted();
         lostMemory();
         assertThat(observer.suspects(broker)).as("suspects after a clean stop").isEqualTo(before);

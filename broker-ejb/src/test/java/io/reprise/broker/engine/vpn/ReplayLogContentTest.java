@@ -90,7 +90,7 @@ class ReplayLogContentTest {
     }
 
     private ReplicationGroupMsgId id(long msgId) {
-        return new ReplicationGroupMsgId(broker.life.tenure().originBits(), msgId);
+        return new ReplicationGroupMsgId(broker.originBits(), msgId);
     }
 
     @Test

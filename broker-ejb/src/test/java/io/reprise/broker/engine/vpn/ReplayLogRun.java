@@ -181,7 +181,7 @@ final class ReplayLogRun {
         happened("trim before %d", msgId);
         long gone = broker.administration
                 .replayLog()
-                .trimBefore(new ReplicationGroupMsgId(broker.life.tenure().originBits(), msgId));
+                .trimBefore(new ReplicationGroupMsgId(broker.originBits(), msgId));
         int before = expected.size();
         expected.removeIf(each -> each.msgId() < msgId);
         assertThat(gone).as("trimmed").isEqualTo(before - expected.size());

@@ -404,7 +404,7 @@ final class ReplayModelRun extends ReplayModelWorld {
     }
 
     private ReplicationGroupMsgId id(long msgId) {
-        return new ReplicationGroupMsgId(broker.life.tenure().originBits(), msgId);
+        return new ReplicationGroupMsgId(broker.originBits(), msgId);
     }
 
     private void cancel(NaiveEndpoint on) {
@@ -471,7 +471,7 @@ final class ReplayModelRun extends ReplayModelWorld {
                 hand.item.hand = null;
             });
             settle();
-            broker.life.drain(TestVpn.SOON);
+            broker.drainForStop(TestVpn.SOON);
         }
         happened("restarting");
         broker = broker.restarted();

@@ -200,7 +200,7 @@ class ReplayProgressTest {
                 .orThrow()
                 .firstMsgId();
         ReplicationGroupMsgId id =
-                new ReplicationGroupMsgId(broker.life.tenure().originBits(), msgId);
+                new ReplicationGroupMsgId(broker.originBits(), msgId);
 
         broker.administration.replays().copy(id, EndpointKind.QUEUE, "other");
         broker = broker.restarted();
@@ -408,10 +408,7 @@ class ReplayProgressTest {
 
     private List<String> stallsAfter(Duration time) {
         pass(time);
-        Alarms alarms = new Alarms();
-        new AlarmWatch(broker.life, alarms, () -> "", broker.clock, AlarmWatch.Limits.USUAL, new OwnerDirectory())
-                .runOnce();
-        return alarms.list("default").stream()
+        return broker.checkAlarms().stream()
                 .filter(alarm -> alarm.code().slug().equals("replay-stalled"))
                 .map(AlarmView::detail)
                 .toList();

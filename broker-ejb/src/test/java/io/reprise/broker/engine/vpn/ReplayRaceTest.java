@@ -196,7 +196,7 @@ class ReplayRaceTest {
         ReplayStart from = random.nextBoolean()
                 ? new ReplayStart.Beginning()
                 : new ReplayStart.AfterMessage(new ReplicationGroupMsgId(
-                        broker.life.tenure().originBits(),
+                        broker.originBits(),
                         published.tailMap(last / 2).firstKey()));
         start(target, from);
         toPublish.release(PUBLISHED_A_ROUND);

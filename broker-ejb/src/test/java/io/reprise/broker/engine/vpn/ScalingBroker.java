@@ -40,7 +40,7 @@ final class ScalingBroker implements AutoCloseable {
     }
 
     VpnCore core() {
-        return engine().broker.life(Broker.DEFAULT_VPN).tenure().core();
+        return Objects.requireNonNull(EngineInternals.core(engine().broker, Broker.DEFAULT_VPN));
     }
 
     void configure(TestSettings changed) {

@@ -53,7 +53,7 @@ class StorageWorkTest {
     }
 
     private void restart() {
-        broker.life.drain(TestVpn.SOON);
+        broker.drainForStop(TestVpn.SOON);
         broker = broker.restarted();
         broker.awaitCommitter();
         broker.script.bytesRead.set(0);

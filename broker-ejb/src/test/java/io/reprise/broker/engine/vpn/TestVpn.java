@@ -1,5 +1,9 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.model.definition.BrokerDefinitions;
+import io.reprise.broker.model.management.Alarms;
+import io.reprise.broker.model.management.AlarmView;
+import io.reprise.broker.engine.owner.OwnerDirectory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.CommitCounters;
@@ -29,6 +33,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnAttributes;
+import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.message.Message;
@@ -63,6 +68,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>By default deliveries are not marked in the log as they age. That entry is written after a few milliseconds of
  * real time, so it could consume a fault that a test scripted for another entry.
+ *
+ * <p>Unlike the fixtures in {@code engine.fixture}, this one assembles package-private classes, so it has to stay in their package.
  */
 final class TestVpn implements AutoCloseable {
     static final Duration SOON = Duration.ofSeconds(10);
@@ -121,6 +128,46 @@ final class TestVpn implements AutoCloseable {
 
     private VpnLife life(String name) {
         return life;
+    }
+
+    boolean isActive() {
+        return life.status() == VpnStatus.ACTIVE;
+    }
+
+    boolean isFenced() {
+        return life.status() == VpnStatus.FENCED;
+    }
+
+    boolean isClockRefused() {
+        return life.isClockRefused();
+    }
+
+    long originBits() {
+        return life.tenure().originBits();
+    }
+
+    CommitCounters counters() {
+        return life.counters();
+    }
+
+    BrokerDefinitions definitions() {
+        return new EngineDefinitions(new OneVpn(() -> life), clock);
+    }
+
+    /** Runs the alarm check once, and returns the alarms that it raised. */
+    List<AlarmView> checkAlarms() {
+        Alarms alarms = new Alarms();
+        new AlarmWatch(life, alarms, () -> "", clock, AlarmWatch.Limits.USUAL, new OwnerDirectory()).runOnce();
+        return alarms.list("default");
+    }
+
+    /** Ends all flows, and waits up to {@code wait} for presented deliveries to be settled. */
+    void drainForStop(Duration wait) {
+        life.drain(wait);
+    }
+
+    void stop(Duration wait) {
+        life.stop(wait);
     }
 
     LiveStore liveStore() {

@@ -313,7 +313,7 @@ class TimeToLiveTest {
         DeliverySession session = broker.consume("q");
         assertThat(TestVpn.text(next(session))).isEqualTo("m");
         assertThat(next(session).spooledTimeMillis()).isCloseTo(database.millis(), within(60_000L));
-        assertThat(broker.life.isClockRefused()).isTrue();
+        assertThat(broker.isClockRefused()).isTrue();
     }
 
     @Test

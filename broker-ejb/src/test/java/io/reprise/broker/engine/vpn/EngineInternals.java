@@ -1,0 +1,38 @@
+package io.reprise.broker.engine.vpn;
+
+import java.util.function.Supplier;
+import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.store.VpnStore;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the tests of other packages the package-private operations of an {@link EngineBroker}. */
+public final class EngineInternals {
+    private EngineInternals() {}
+
+    /** Starts the three singletons' services, as the container would. */
+    public static void startFeatures(EngineBroker engine) {
+        EngineBroker.startFeatures(FeatureHost.of(() -> engine));
+    }
+
+    public static boolean isReady(EngineBroker engine, String vpn) {
+        return engine.vpnNames().contains(vpn) && engine.life(vpn).isReady();
+    }
+
+    /** Makes one attempt to open the VPN. */
+    public static void tryOpen(EngineBroker engine, String vpn) {
+        engine.life(vpn).tryOpen();
+    }
+
+    /** Returns the core of the current ownership epoch, or null if the engine does not serve the VPN. */
+    public static @Nullable VpnCore core(EngineBroker engine, String vpn) {
+        Tenure owned = engine.life(vpn).tenureOrNull();
+        return owned == null ? null : owned.core();
+    }
+
+    /** Returns whether the engine serves the VPN from this store. */
+    public static boolean servesFrom(EngineBroker engine, String vpn, Supplier<VpnStore> store) {
+        Tenure owned = engine.life(vpn).tenureOrNull();
+        return owned != null && owned.store() == store.get();
+    }
+}
