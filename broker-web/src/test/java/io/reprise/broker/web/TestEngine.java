@@ -1,7 +1,7 @@
 package io.reprise.broker.web;
 
-import io.reprise.broker.engine.vpn.InMemoryBroker;
-import io.reprise.broker.engine.vpn.InMemoryCluster;
+import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.endpoint.EndpointKind;

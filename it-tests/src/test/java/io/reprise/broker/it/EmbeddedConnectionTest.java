@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.configuration.EngineKeys;
+import io.reprise.broker.it.fixture.EmbeddedFixture;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.VpnSettings;

@@ -2,6 +2,7 @@ package io.reprise.broker.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.it.fixture.EmbeddedFixture;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;

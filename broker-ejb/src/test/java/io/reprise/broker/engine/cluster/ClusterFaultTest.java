@@ -7,11 +7,11 @@ import static io.reprise.broker.engine.cluster.ClusterSteps.text;
 import static io.reprise.broker.engine.cluster.ClusterSteps.texts;
 import static io.reprise.broker.engine.cluster.ClusterSteps.unit;
 import static io.reprise.broker.engine.cluster.ClusterSteps.xid;
-import static io.reprise.broker.engine.vpn.InMemoryCluster.soon;
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.vpn.InMemoryCluster;
-import io.reprise.broker.engine.vpn.InMemoryCluster.Node;
+import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.InMemoryCluster.Node;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;

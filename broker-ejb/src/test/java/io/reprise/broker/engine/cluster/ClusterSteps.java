@@ -2,7 +2,7 @@ package io.reprise.broker.engine.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.vpn.InMemoryCluster;
+import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -27,10 +27,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** Steps that the cluster's tests share. They use the queue {@code q}, which subscribes to the topic {@code t}. */
-final class ClusterSteps {
+public final class ClusterSteps {
     private ClusterSteps() {}
 
-    static void createQueue(VpnAdministration vpn, String name, String topic) {
+    public static void createQueue(VpnAdministration vpn, String name, String topic) {
         vpn.createEndpoint(
                 EndpointKind.QUEUE,
                 name,
@@ -38,15 +38,15 @@ final class ClusterSteps {
                 List.of(TopicFilter.of(topic)));
     }
 
-    static WorkUnit unit(String text) {
+    public static WorkUnit unit(String text) {
         return WorkUnit.publishing(Message.to(TopicName.of("t")).text(text).build());
     }
 
-    static String text(StoredMessage stored) {
+    public static String text(StoredMessage stored) {
         return new String(stored.message().body(), StandardCharsets.UTF_8);
     }
 
-    static List<String> texts(InMemoryCluster cluster, String queue) {
+    public static List<String> texts(InMemoryCluster cluster, String queue) {
         Browse browse = cluster.owner(Broker.DEFAULT_VPN).vpn().browse(EndpointKind.QUEUE, queue, "");
         List<String> texts = new ArrayList<>();
         for (StoredMessage next = browse.next(); next != null; next = browse.next()) {
@@ -56,7 +56,7 @@ final class ClusterSteps {
     }
 
     /** Returns an id in WildFly's format. */
-    static BranchId xid(String node, long number) {
+    public static BranchId xid(String node, long number) {
         byte[] name = node.getBytes(StandardCharsets.UTF_8);
         return new BranchId(
                 131077,
@@ -67,7 +67,7 @@ final class ClusterSteps {
                 new byte[] {1});
     }
 
-    static List<String> alarms(InMemoryCluster.Node node, AlarmCode code) {
+    public static List<String> alarms(InMemoryCluster.Node node, AlarmCode code) {
         Alarms alarms = node.broker().shared(Alarms.class, Alarms::new);
         return alarms.list(Broker.DEFAULT_VPN).stream()
                 .filter(alarm -> alarm.code() == code && alarms.holds(code, Broker.DEFAULT_VPN, alarm.subject()))
@@ -75,7 +75,7 @@ final class ClusterSteps {
                 .toList();
     }
 
-    static <T> CompletableFuture<T> inBackground(Supplier<T> work) {
+    public static <T> CompletableFuture<T> inBackground(Supplier<T> work) {
         return CompletableFuture.supplyAsync(work, task -> {
             Thread thread = new Thread(task, "cluster-client");
             thread.setDaemon(true);
@@ -83,7 +83,7 @@ final class ClusterSteps {
         });
     }
 
-    static void assertRejected(CommitOutcome outcome, ErrorCode code) {
+    public static void assertRejected(CommitOutcome outcome, ErrorCode code) {
         assertThat(outcome)
                 .isInstanceOfSatisfying(
                         Rejected.class,

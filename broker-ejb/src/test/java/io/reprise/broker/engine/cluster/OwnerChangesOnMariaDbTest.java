@@ -2,7 +2,7 @@ package io.reprise.broker.engine.cluster;
 
 import static io.reprise.broker.engine.cluster.ClusterSteps.createQueue;
 import static io.reprise.broker.engine.cluster.ClusterSteps.unit;
-import static io.reprise.broker.engine.vpn.InMemoryCluster.soon;
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.configuration.EngineSettings;

@@ -3,14 +3,14 @@ package io.reprise.broker.engine.cluster;
 import static io.reprise.broker.engine.cluster.ClusterSteps.createQueue;
 import static io.reprise.broker.engine.cluster.ClusterSteps.texts;
 import static io.reprise.broker.engine.cluster.ClusterSteps.unit;
-import static io.reprise.broker.engine.vpn.InMemoryCluster.soon;
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.feature.FeatureHost;
-import io.reprise.broker.engine.vpn.InMemoryCluster;
+import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.vpn.Broker;

@@ -1,10 +1,10 @@
 package io.reprise.broker.engine.compat;
 
-import static io.reprise.broker.engine.vpn.InMemoryCluster.soon;
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.vpn.InMemoryBroker;
+import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.model.consumer.DeliveryHandler;
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.consumer.Receiver;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.reprise.broker.engine.client.ClientTally;
 import io.reprise.broker.engine.deliver.MessageReader;
+import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Removal;
@@ -14,7 +15,6 @@ import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
-import io.reprise.broker.engine.vpn.SettableClock;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveRequest;

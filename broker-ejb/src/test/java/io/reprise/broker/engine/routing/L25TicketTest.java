@@ -1,9 +1,9 @@
 package io.reprise.broker.engine.routing;
 
-import static io.reprise.broker.engine.vpn.InMemoryCluster.soon;
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.vpn.InMemoryBroker;
+import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;

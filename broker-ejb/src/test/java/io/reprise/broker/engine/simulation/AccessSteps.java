@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
-import io.reprise.broker.engine.vpn.Acl;
+import io.reprise.broker.engine.fixture.Acl;
 import io.reprise.broker.model.access.DefaultAction;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.object.ObjectKind;

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
-import io.reprise.broker.engine.vpn.TestSettings;
 import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;
 

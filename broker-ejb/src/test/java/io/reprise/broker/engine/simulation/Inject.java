@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
-import io.reprise.broker.engine.vpn.InMemoryCluster;
+import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.consumer.Outcome;
 import java.util.List;
 

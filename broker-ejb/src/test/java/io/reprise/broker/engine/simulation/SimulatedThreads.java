@@ -1,9 +1,9 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.engine.fixture.HandDrivenDuties;
+import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.engine.vpn.EngineThreads;
-import io.reprise.broker.engine.vpn.HandDrivenDuties;
-import io.reprise.broker.engine.vpn.InMemoryCluster;
-import io.reprise.broker.engine.vpn.SettableClock;
 import io.reprise.broker.model.spi.ThreadPools;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -1,11 +1,11 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.engine.configuration.EngineSettings;
+import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.store.InMemoryVpnCatalog;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.EngineBroker;
-import io.reprise.broker.engine.vpn.InMemoryCluster;
-import io.reprise.broker.engine.vpn.TestSettings;
 import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
-import io.reprise.broker.engine.vpn.InMemoryCluster;
 import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.vpn.Broker;

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.engine.vpn.InMemoryBroker;
+import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;

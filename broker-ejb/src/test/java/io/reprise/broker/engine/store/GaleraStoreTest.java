@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineThreads;
-import io.reprise.broker.engine.vpn.TestSettings;
 import io.reprise.broker.it.database.GaleraCluster;
 import io.reprise.broker.it.database.GaleraMember;
 import io.reprise.broker.model.error.BrokerException;

@@ -2,9 +2,9 @@ package io.reprise.broker.engine.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.ChildJvm;
 import io.reprise.broker.engine.store.AppendResult.Kind;
 import io.reprise.broker.engine.store.FaultyProxy.Fault;
-import io.reprise.broker.engine.vpn.ChildJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.vpn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.owner.Membership;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.store.InMemoryVpnCatalog;

@@ -1,8 +1,9 @@
 package io.reprise.broker.engine.vpn;
 
-import static io.reprise.broker.engine.vpn.DefinitionTexts.FAIL;
+import static io.reprise.broker.engine.fixture.DefinitionTexts.FAIL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.TestBroker;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.model.definition.DefinitionsReader;
 import io.reprise.broker.model.definition.ImportPlan;

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.vpn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.DefinitionTexts;
 import io.reprise.broker.model.definition.EndpointDefinition;
 import io.reprise.broker.model.definition.ImportPlan;
 import io.reprise.broker.model.endpoint.EndpointAttributes;

@@ -1,14 +1,14 @@
 package io.reprise.broker.engine.vpn;
 
-import static io.reprise.broker.engine.vpn.DefinitionTexts.DRY_RUN;
-import static io.reprise.broker.engine.vpn.DefinitionTexts.FAIL;
-import static io.reprise.broker.engine.vpn.DefinitionTexts.KEEP;
-import static io.reprise.broker.engine.vpn.DefinitionTexts.PRUNE;
-import static io.reprise.broker.engine.vpn.DefinitionTexts.PRUNE_MESSAGES;
-import static io.reprise.broker.engine.vpn.DefinitionTexts.REPLACE;
-import static io.reprise.broker.engine.vpn.DefinitionTexts.document;
-import static io.reprise.broker.engine.vpn.DefinitionTexts.ofDefault;
-import static io.reprise.broker.engine.vpn.DefinitionTexts.text;
+import static io.reprise.broker.engine.fixture.DefinitionTexts.DRY_RUN;
+import static io.reprise.broker.engine.fixture.DefinitionTexts.FAIL;
+import static io.reprise.broker.engine.fixture.DefinitionTexts.KEEP;
+import static io.reprise.broker.engine.fixture.DefinitionTexts.PRUNE;
+import static io.reprise.broker.engine.fixture.DefinitionTexts.PRUNE_MESSAGES;
+import static io.reprise.broker.engine.fixture.DefinitionTexts.REPLACE;
+import static io.reprise.broker.engine.fixture.DefinitionTexts.document;
+import static io.reprise.broker.engine.fixture.DefinitionTexts.ofDefault;
+import static io.reprise.broker.engine.fixture.DefinitionTexts.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

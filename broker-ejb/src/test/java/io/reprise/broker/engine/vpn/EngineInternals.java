@@ -1,9 +1,9 @@
 package io.reprise.broker.engine.vpn;
 
-import java.util.function.Supplier;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.store.VpnStore;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the tests of other packages the package-private operations of an {@link EngineBroker}. */

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.engine.fixture.BrokerNode;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.vpn.FaultLedger.Event;
 import io.reprise.broker.model.delivery.BindRequest;

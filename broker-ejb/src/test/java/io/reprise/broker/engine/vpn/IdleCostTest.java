@@ -4,6 +4,7 @@ import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.redelivery.ExpirySweeper;
 import io.reprise.broker.engine.redelivery.OverflowEvictor;

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.engine.fixture.ChildJvm;
+import io.reprise.broker.engine.fixture.TestBroker;
 import io.reprise.broker.model.definition.DefinitionsReader;
 import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.OnConflict;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.fixture.HandDrivenDuties;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;

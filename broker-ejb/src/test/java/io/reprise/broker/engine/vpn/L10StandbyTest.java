@@ -3,6 +3,7 @@ package io.reprise.broker.engine.vpn;
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.TestBroker;
 import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;

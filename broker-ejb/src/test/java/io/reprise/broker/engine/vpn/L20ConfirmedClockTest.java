@@ -2,6 +2,7 @@ package io.reprise.broker.engine.vpn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import java.io.IOException;
 import java.time.Duration;

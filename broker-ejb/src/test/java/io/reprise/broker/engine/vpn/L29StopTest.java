@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.engine.fixture.ScriptedStore;
+
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;

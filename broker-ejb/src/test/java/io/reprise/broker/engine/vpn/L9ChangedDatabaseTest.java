@@ -3,6 +3,7 @@ package io.reprise.broker.engine.vpn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.fixture.BrokerNode;
 import io.reprise.broker.engine.store.FaultyProxy;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.it.process.FileTree;

@@ -4,6 +4,8 @@ import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.fixture.ChildJvm;
+import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.store.Database;
@@ -51,8 +53,8 @@ import java.util.function.Predicate;
  * published ({@code P id}), what it received ({@code R generation id count}) and what was acknowledged ({@code A generation id}), each
  * before it goes on, and says on its output when it has acknowledged something, or stands where it was to stop.
  */
-final class ReplayingProcess implements AutoCloseable {
-    static final String QUEUE = "q";
+public final class ReplayingProcess implements AutoCloseable {
+    public static final String QUEUE = "q";
     private static final String STOPPED = "stopped";
     private static final String ACKNOWLEDGED = "acknowledged";
     private static final int ACKS_A_PUBLISH = 5;
@@ -61,7 +63,7 @@ final class ReplayingProcess implements AutoCloseable {
     private final BufferedReader said;
 
     /** Which entry it stops at. */
-    enum Step {
+    public enum Step {
         START(Effect.ReplayStarted.class::isInstance),
         FEED(Effect.Fed.class::isInstance),
         JOIN(Effect.ReplayJoined.class::isInstance),
@@ -100,7 +102,7 @@ final class ReplayingProcess implements AutoCloseable {
      * @param step before or after which entry it stops
      * @param startsAnew whether it starts a replay though one runs
      */
-    static ReplayingProcess start(
+    public static ReplayingProcess start(
             String url, String user, String password, Path events, Step step, boolean after, boolean startsAnew)
             throws IOException {
         return new ReplayingProcess(ChildJvm.start(
@@ -115,7 +117,7 @@ final class ReplayingProcess implements AutoCloseable {
     }
 
     /** Returns when it stands at its step, or has acknowledged so many, if it gets there first; whether it stands. */
-    boolean await(int acknowledged) throws IOException {
+    public boolean await(int acknowledged) throws IOException {
         for (int i = 0; i < acknowledged; i++) {
             String line = said.readLine();
             if (STOPPED.equals(line)) {
@@ -220,14 +222,14 @@ final class ReplayingProcess implements AutoCloseable {
         }
     }
 
-    static void publish(MessageVpn vpn, FileOutputStream events) {
+    public static void publish(MessageVpn vpn, FileOutputStream events) {
         long msgId = vpn.commit(WorkUnit.publishing(TestVpn.message("t/1", "m")))
                 .orThrow()
                 .firstMsgId();
         write(events, "P " + msgId);
     }
 
-    static void consume(MessageVpn vpn, Delivery delivery, FileOutputStream events) {
+    public static void consume(MessageVpn vpn, Delivery delivery, FileOutputStream events) {
         int generation = ((EngineDelivery) delivery).ref().generation();
         write(events, "R " + generation + " " + delivery.msgId() + " " + delivery.deliveryCount());
         vpn.commit(WorkUnit.acknowledging(delivery)).orThrow();

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.fixture.LogOf;
+import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.redelivery.RedeliveryService;
 import io.reprise.broker.engine.replay.ReplayService;
 import io.reprise.broker.engine.routing.RoutingService;

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.cluster.ClusterMember;
 import io.reprise.broker.engine.cluster.InMemoryNetwork;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.fixture.TestBroker;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.store.MariaDbServer;

@@ -1,9 +1,5 @@
 package io.reprise.broker.engine.vpn;
 
-import io.reprise.broker.model.definition.BrokerDefinitions;
-import io.reprise.broker.model.management.Alarms;
-import io.reprise.broker.model.management.AlarmView;
-import io.reprise.broker.engine.owner.OwnerDirectory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.CommitCounters;
@@ -11,16 +7,22 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.duty.Checkpointer;
 import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.fixture.HandDrivenDuties;
+import io.reprise.broker.engine.fixture.ScriptedStore;
+import io.reprise.broker.engine.fixture.SettableClock;
+import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.live.LiveStore;
 import io.reprise.broker.engine.log.CommitBlock;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
+import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.routing.Publishing;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.compat.AdministrationAdapter;
 import io.reprise.broker.model.compat.RoutingAdapter;
+import io.reprise.broker.model.definition.BrokerDefinitions;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -30,10 +32,11 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.AlarmView;
+import io.reprise.broker.model.management.Alarms;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnAttributes;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.message.Message;
@@ -71,19 +74,19 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Unlike the fixtures in {@code engine.fixture}, this one assembles package-private classes, so it has to stay in their package.
  */
-final class TestVpn implements AutoCloseable {
-    static final Duration SOON = Duration.ofSeconds(10);
-    static final Duration NOW = Duration.ZERO;
+public final class TestVpn implements AutoCloseable {
+    public static final Duration SOON = Duration.ofSeconds(10);
+    public static final Duration NOW = Duration.ZERO;
     private static final BranchId RESERVATION = new BranchId(99, new byte[] {9}, new byte[] {9});
     private static final Duration NEVER = Duration.ofDays(1);
 
-    final SettableClock clock;
-    final ScriptedStore.Script script;
-    final Events events = new Events();
-    final HandDrivenDuties duties = new HandDrivenDuties();
+    public final SettableClock clock;
+    public final ScriptedStore.Script script;
+    public final Events events = new Events();
+    public final HandDrivenDuties duties = new HandDrivenDuties();
     final VpnLife life;
-    final MessageVpn vpn;
-    final VpnAdministration administration;
+    public final MessageVpn vpn;
+    public final VpnAdministration administration;
     private final EngineSettings settings;
     private volatile InMemoryVpnStore rows;
     private volatile String openingRefusal = "";
@@ -91,7 +94,7 @@ final class TestVpn implements AutoCloseable {
     private volatile @Nullable Thread committer;
     private volatile @Nullable InMemoryVpnStore otherOwner;
     /** What a commit listener is to do; told of every entry. */
-    volatile Runnable onCommit = () -> {};
+    public volatile Runnable onCommit = () -> {};
 
     final FeatureHost features = new FeatureHost(this::life);
 
@@ -130,62 +133,62 @@ final class TestVpn implements AutoCloseable {
         return life;
     }
 
-    boolean isActive() {
+    public boolean isActive() {
         return life.status() == VpnStatus.ACTIVE;
     }
 
-    boolean isFenced() {
+    public boolean isFenced() {
         return life.status() == VpnStatus.FENCED;
     }
 
-    boolean isClockRefused() {
+    public boolean isClockRefused() {
         return life.isClockRefused();
     }
 
-    long originBits() {
+    public long originBits() {
         return life.tenure().originBits();
     }
 
-    CommitCounters counters() {
+    public CommitCounters counters() {
         return life.counters();
     }
 
-    BrokerDefinitions definitions() {
+    public BrokerDefinitions definitions() {
         return new EngineDefinitions(new OneVpn(() -> life), clock);
     }
 
     /** Runs the alarm check once, and returns the alarms that it raised. */
-    List<AlarmView> checkAlarms() {
+    public List<AlarmView> checkAlarms() {
         Alarms alarms = new Alarms();
         new AlarmWatch(life, alarms, () -> "", clock, AlarmWatch.Limits.USUAL, new OwnerDirectory()).runOnce();
         return alarms.list("default");
     }
 
     /** Ends all flows, and waits up to {@code wait} for presented deliveries to be settled. */
-    void drainForStop(Duration wait) {
+    public void drainForStop(Duration wait) {
         life.drain(wait);
     }
 
-    void stop(Duration wait) {
+    public void stop(Duration wait) {
         life.stop(wait);
     }
 
-    LiveStore liveStore() {
+    public LiveStore liveStore() {
         return life.tenure().state(Publishing.class).liveStore(duties);
     }
 
-    MessageVpn connect(ClientIdentity client) {
+    public MessageVpn connect(ClientIdentity client) {
         return new RoutingAdapter(features).connect(Caller.client("default", client));
     }
 
     /** Reserves room in the replay log with a prepared branch, which trimming cannot free. */
-    void reserveLogRoom(int sizeBytes) {
+    public void reserveLogRoom(int sizeBytes) {
         Message filler =
                 Message.to(TopicName.of("r")).bytes(new byte[sizeBytes - 1]).build();
         vpn.prepare(RESERVATION, WorkUnit.publishing(filler)).orThrow();
     }
 
-    void releaseLogRoom() {
+    public void releaseLogRoom() {
         vpn.rollbackPrepared(RESERVATION).orThrow();
     }
 
@@ -205,14 +208,14 @@ final class TestVpn implements AutoCloseable {
     }
 
     /** Another broker owns the VPN from now on, and lives. */
-    InMemoryVpnStore takenOverByAnother() {
+    public InMemoryVpnStore takenOverByAnother() {
         InMemoryVpnStore other = rows.takeOver();
         otherOwner = other;
         return other;
     }
 
     /** The other broker has ended. */
-    void otherIsGone() {
+    public void otherIsGone() {
         rows = Objects.requireNonNull(otherOwner);
         otherOwner = null;
     }
@@ -232,23 +235,23 @@ final class TestVpn implements AutoCloseable {
         return thread;
     }
 
-    static TestVpn start() {
+    public static TestVpn start() {
         return start(settings -> settings);
     }
 
-    static TestVpn start(UnaryOperator<TestSettings> settings) {
+    public static TestVpn start(UnaryOperator<TestSettings> settings) {
         SettableClock clock = new SettableClock();
         return start(settings, clock, clock);
     }
 
     /** Restores the production mark ages, for tests in which marks should race with other operations. */
-    static TestSettings withTimedMarks(TestSettings settings) {
+    public static TestSettings withTimedMarks(TestSettings settings) {
         EngineSettings defaults = EngineSettings.defaults("test");
         return settings.withMarkAges(defaults.leastMarkAge(), defaults.forcedMarkAge());
     }
 
     /** The wall clock and the database's apart. */
-    static TestVpn start(SettableClock clock, SettableClock databaseClock) {
+    public static TestVpn start(SettableClock clock, SettableClock databaseClock) {
         return start(settings -> settings, clock, databaseClock);
     }
 
@@ -262,12 +265,12 @@ final class TestVpn implements AutoCloseable {
                         .build());
     }
 
-    InMemoryVpnStore rows() {
+    public InMemoryVpnStore rows() {
         return rows;
     }
 
     /** Ends this one as a clean stop does, and starts another on the same rows. */
-    TestVpn restarted() {
+    public TestVpn restarted() {
         close();
         return new TestVpn(rows.takeOver(), clock, script, settings);
     }
@@ -281,77 +284,77 @@ final class TestVpn implements AutoCloseable {
     // ---- words of the tests ----
 
     /** Nothing is kept for live subscribers' history, so that entries go as soon as no endpoint and no log needs them. */
-    TestVpn withoutHistory() {
+    public TestVpn withoutHistory() {
         VpnSettings settings = administration.vpn().settings();
         administration.changeVpn(settings.with(VpnAttributes.CACHE_EXPIRE_TIME, 0L), -1);
         return this;
     }
 
-    static EndpointSettings queue() {
+    public static EndpointSettings queue() {
         return EndpointSettings.clientCreated(EndpointKind.QUEUE);
     }
 
-    static EndpointSettings topicEndpoint() {
+    public static EndpointSettings topicEndpoint() {
         return EndpointSettings.clientCreated(EndpointKind.TOPIC_ENDPOINT);
     }
 
-    void createQueue(String name, String... filters) {
+    public void createQueue(String name, String... filters) {
         createQueue(name, queue(), filters);
     }
 
-    void createQueue(String name, EndpointSettings how, String... filters) {
+    public void createQueue(String name, EndpointSettings how, String... filters) {
         administration.createEndpoint(EndpointKind.QUEUE, name, how, filters(filters));
     }
 
-    void createTopicEndpoint(String name, EndpointSettings how, String... filters) {
+    public void createTopicEndpoint(String name, EndpointSettings how, String... filters) {
         administration.createEndpoint(EndpointKind.TOPIC_ENDPOINT, name, how, filters(filters));
     }
 
-    static List<TopicFilter> filters(String... filters) {
+    public static List<TopicFilter> filters(String... filters) {
         return Arrays.stream(filters).map(TopicFilter::of).toList();
     }
 
-    <T> void change(String queue, EndpointAttribute<T> attribute, T value) {
+    public <T> void change(String queue, EndpointAttribute<T> attribute, T value) {
         EndpointSettings before =
                 administration.endpoint(EndpointKind.QUEUE, queue).orElseThrow().settings();
         administration.changeEndpoint(EndpointKind.QUEUE, queue, before.with(attribute, value), -1);
     }
 
-    static Message message(String topic, String text) {
+    public static Message message(String topic, String text) {
         return Message.to(TopicName.of(topic)).text(text).build();
     }
 
-    CommitOutcome publish(String topic, String text) {
+    public CommitOutcome publish(String topic, String text) {
         return publish(message(topic, text));
     }
 
-    CommitOutcome publish(Message message) {
+    public CommitOutcome publish(Message message) {
         return vpn.commit(WorkUnit.publishing(message));
     }
 
-    Flow bind(String queue) {
+    public Flow bind(String queue) {
         return vpn.bind(new BindRequest(EndpointKind.QUEUE, queue, "test"));
     }
 
-    DeliverySession consume(String queue) {
+    public DeliverySession consume(String queue) {
         return bind(queue).openSession();
     }
 
-    static String text(Delivery delivery) {
+    public static String text(Delivery delivery) {
         return new String(delivery.message().body(), StandardCharsets.UTF_8);
     }
 
-    static @Nullable String nextText(DeliverySession session) {
+    public static @Nullable String nextText(DeliverySession session) {
         Delivery delivery = session.receive(NOW);
         return delivery == null ? null : text(delivery);
     }
 
-    static Delivery next(DeliverySession session) {
+    public static Delivery next(DeliverySession session) {
         return Objects.requireNonNull(session.receive(SOON), "no message came");
     }
 
     /** Acknowledges everything there is now; the texts in order. */
-    List<String> drain(DeliverySession session) {
+    public List<String> drain(DeliverySession session) {
         List<String> texts = new ArrayList<>();
         Delivery delivery = session.receive(NOW);
         while (delivery != null) {
@@ -362,28 +365,28 @@ final class TestVpn implements AutoCloseable {
         return texts;
     }
 
-    void acknowledge(Delivery delivery) {
+    public void acknowledge(Delivery delivery) {
         assertThat(vpn.commit(WorkUnit.acknowledging(delivery))).isInstanceOf(CommitOutcome.Stored.class);
     }
 
-    Delivery publishAndReceive(DeliverySession session, String topic, String text) {
+    public Delivery publishAndReceive(DeliverySession session, String topic, String text) {
         publish(topic, text);
         return next(session);
     }
 
     /** Those after everything that was put to the committer before. */
-    EndpointStatistics figures(String queue) {
+    public EndpointStatistics figures(String queue) {
         awaitCommitter();
         return administration.endpointStatistics(EndpointKind.QUEUE, queue);
     }
 
-    long endpointId(String queue) {
+    public long endpointId(String queue) {
         return Objects.requireNonNull(core().directory().byName(EndpointKind.QUEUE, queue))
                 .id();
     }
 
     /** The ids of what is on a queue. */
-    Set<Long> onQueue(String queue) {
+    public Set<Long> onQueue(String queue) {
         long id = endpointId(queue);
         return core().atBoundary(state -> {
             Set<Long> ids = new TreeSet<>();
@@ -392,16 +395,16 @@ final class TestVpn implements AutoCloseable {
         });
     }
 
-    long spooled(String queue) {
+    public long spooled(String queue) {
         return figures(queue).spooledMsgCount();
     }
 
-    VpnCore core() {
+    public VpnCore core() {
         return life.tenure().core();
     }
 
     /** Holds the committer in an append of its own; what is put to it from now on gathers in the next entry. */
-    ScriptedStore.Gate holdCommitter() {
+    public ScriptedStore.Gate holdCommitter() {
         ScriptedStore.Gate gate = script.hold();
         PendingOutcome held = vpn.submit(WorkUnit.publishing(message("nobody's", "x")));
         gate.awaitReached();
@@ -410,7 +413,7 @@ final class TestVpn implements AutoCloseable {
     }
 
     /** The entries from a number on, decoded. */
-    List<EntryHead> entriesFrom(long commitNo) {
+    public List<EntryHead> entriesFrom(long commitNo) {
         return rows.log().stream()
                 .filter(entry -> entry.commitNo() >= commitNo)
                 .map(entry -> EntryCodec.decode(entry.head()))
@@ -418,7 +421,7 @@ final class TestVpn implements AutoCloseable {
     }
 
     /** Fills the current index block and writes a checkpoint, so that recovery applies none of the entries so far. */
-    void checkpointWholeLog() {
+    public void checkpointWholeLog() {
         long last = CommitBlock.lastWith(lastCommitNo());
         while (lastCommitNo() <= last) {
             publish("unrouted", "filler").orThrow();
@@ -426,12 +429,12 @@ final class TestVpn implements AutoCloseable {
         new Checkpointer(core(), new AtomicLong()).runOnce();
     }
 
-    long lastCommitNo() {
+    public long lastCommitNo() {
         return core().atBoundary(VpnState::lastCommitNo);
     }
 
     /** Returns when the VPN, which steps down now, is served again. */
-    void awaitServing() {
+    public void awaitServing() {
         Awaitility.await()
                 .atMost(SOON)
                 .pollInterval(Duration.ofMillis(1))
@@ -440,7 +443,7 @@ final class TestVpn implements AutoCloseable {
     }
 
     /** Returns when the committer waits for a database that is away. */
-    void awaitWriting() {
+    public void awaitWriting() {
         Awaitility.await()
                 .atMost(SOON)
                 .pollInterval(Duration.ofMillis(1))
@@ -459,7 +462,7 @@ final class TestVpn implements AutoCloseable {
     }
 
     /** Returns when so many operations wait for the committer. */
-    void awaitWaiting(int operations) {
+    public void awaitWaiting(int operations) {
         Awaitility.await()
                 .atMost(SOON)
                 .pollInterval(Duration.ofMillis(1))
@@ -467,14 +470,14 @@ final class TestVpn implements AutoCloseable {
     }
 
     /** Calls something that blocks. */
-    <T> Future<T> inBackground(Callable<T> call) {
+    public <T> Future<T> inBackground(Callable<T> call) {
         FutureTask<T> task = new FutureTask<>(call);
         daemon(task).start();
         return task;
     }
 
     /** Returns when everything put to the committer before has been decided. */
-    void awaitCommitter() {
+    public void awaitCommitter() {
         core().atBoundary(state -> true);
     }
 }

@@ -7,6 +7,8 @@ import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.engine.fixture.LogOf;
+import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.model.delivery.DeliverySession;

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.vpn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.ChildJvm;
 import io.reprise.broker.engine.store.FaultyProxy;
 import io.reprise.broker.engine.store.MariaDbServer;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.amqp;
 
-import io.reprise.broker.engine.vpn.OverLink;
+import io.reprise.broker.engine.fixture.OverLink;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 

@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.fake;
 
-import io.reprise.broker.engine.vpn.InMemoryBroker;
+import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.Delivery;

@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.jms;
 
-import io.reprise.broker.engine.vpn.InMemoryBroker;
+import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import jakarta.jms.Connection;

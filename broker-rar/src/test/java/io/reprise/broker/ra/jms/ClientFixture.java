@@ -15,19 +15,19 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A broker in memory with a queue {@code orders}, and one started connection to it. */
-abstract class ClientFixture {
+public abstract class ClientFixture {
     /** Longer than any of these tests may take, in milliseconds: who waits so long has failed. */
-    static final long LONG = 10_000;
+    public static final long LONG = 10_000;
 
     @RegisterExtension
-    final ObservedBroker broker = new ObservedBroker();
+    public final ObservedBroker broker = new ObservedBroker();
 
-    final ObservedVpn vpn = broker.vpn("default");
-    final RepriseQueue orders = new RepriseQueue("orders");
+    public final ObservedVpn vpn = broker.vpn("default");
+    public final RepriseQueue orders = new RepriseQueue("orders");
     final ExecutorService executor = Executors.newCachedThreadPool();
-    final RepriseConnectionFactory factory =
+    public final RepriseConnectionFactory factory =
             new RepriseConnectionFactory(broker::spi, "default", ConnectionSettings.DEFAULTS, executor);
-    Connection connection;
+    public Connection connection;
 
     @BeforeEach
     void connect() throws JMSException {
@@ -42,11 +42,11 @@ abstract class ClientFixture {
         executor.shutdownNow();
     }
 
-    Session session(int mode) throws JMSException {
+    public Session session(int mode) throws JMSException {
         return connection.createSession(mode);
     }
 
-    void put(String... texts) throws JMSException {
+    public void put(String... texts) throws JMSException {
         try (Session session = session(Session.AUTO_ACKNOWLEDGE)) {
             var producer = session.createProducer(orders);
             for (String text : texts) {
@@ -56,22 +56,22 @@ abstract class ClientFixture {
     }
 
     /** The message as the 42nd of publisher gauge-7. */
-    static Message stamped(Message message) throws JMSException {
+    public static Message stamped(Message message) throws JMSException {
         message.setStringProperty("JMS_Reprise_PublisherId", "gauge-7");
         message.setLongProperty("JMS_Reprise_PublisherSequence", 42);
         return message;
     }
 
-    static String text(Message message) throws JMSException {
+    public static String text(Message message) throws JMSException {
         return message == null ? null : ((TextMessage) message).getText();
     }
 
-    static String receive(MessageConsumer consumer) throws JMSException {
+    public static String receive(MessageConsumer consumer) throws JMSException {
         return text(consumer.receive(LONG));
     }
 
     /** What waits on the queue, each as {@code text:failed attempts}. */
-    String waiting() {
+    public String waiting() {
         return String.join(" ", vpn.queue("orders").waiting());
     }
 }

@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.jms;
 
-import static io.reprise.broker.engine.vpn.InMemoryCluster.soon;
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,6 +1,11 @@
 package io.reprise.broker.ra.jms;
 
-import io.reprise.broker.engine.vpn.OverLink;
+import io.reprise.broker.engine.fixture.OverLink;
+import io.reprise.broker.ra.jms.options.DestinationOptionsTest;
+import io.reprise.broker.ra.jms.session.AcknowledgingTest;
+import io.reprise.broker.ra.jms.session.ListenerTest;
+import io.reprise.broker.ra.jms.session.ReceivingTest;
+import io.reprise.broker.ra.jms.session.TransactedSessionTest;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 

@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.mqtt;
 
-import static io.reprise.broker.engine.vpn.InMemoryCluster.soon;
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static io.reprise.broker.model.testing.MqttPeer.PERSISTENT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

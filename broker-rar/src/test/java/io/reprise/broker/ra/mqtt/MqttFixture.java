@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.engine.vpn.InMemoryBroker;
+import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.definition.DefinitionsReader;
 import io.reprise.broker.model.definition.ImportOptions;

@@ -1,11 +1,11 @@
 package io.reprise.broker.ra.xa;
 
-import static io.reprise.broker.engine.vpn.InMemoryCluster.soon;
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
-import io.reprise.broker.engine.vpn.InMemoryBroker;
-import io.reprise.broker.engine.vpn.InMemoryCluster;
 import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;

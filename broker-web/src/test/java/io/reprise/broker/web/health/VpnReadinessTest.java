@@ -1,10 +1,10 @@
 package io.reprise.broker.web.health;
 
-import static io.reprise.broker.engine.vpn.InMemoryCluster.soon;
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
-import io.reprise.broker.engine.vpn.InMemoryCluster;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.vpn.VpnName;
 import io.reprise.broker.web.HttpServer;

@@ -2,7 +2,7 @@ package io.reprise.broker.web.push;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.vpn.InMemoryCluster;
+import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.web.TestEngine;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static io.reprise.broker.web.receive.ReceivingClient.messages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.engine.vpn.InMemoryCluster;
+import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.web.Answer;
 import io.reprise.broker.web.HttpServer;

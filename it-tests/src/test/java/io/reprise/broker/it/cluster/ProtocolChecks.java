@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import com.hivemq.client.mqtt.datatypes.MqttQos;
-import io.reprise.broker.it.management.HiveClient;
 import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.it.server.ClusterNode;
 import io.reprise.broker.it.suite.LiveStream;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.SubjectClient;
+import io.reprise.broker.it.wire.HiveClient;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;

@@ -1,8 +1,10 @@
 package io.reprise.broker.it.management;
 
-import static io.reprise.broker.it.management.Api.as;
+import static io.reprise.broker.it.fixture.Api.as;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.it.fixture.Answer;
+import io.reprise.broker.it.fixture.ManagementSuite;
 import java.net.http.HttpRequest.BodyPublishers;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.junit.jupiter.api.AfterEach;

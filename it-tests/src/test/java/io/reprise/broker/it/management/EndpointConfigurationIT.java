@@ -1,10 +1,13 @@
 package io.reprise.broker.it.management;
 
-import static io.reprise.broker.it.management.Api.QUEUES;
-import static io.reprise.broker.it.management.Api.as;
-import static io.reprise.broker.it.management.Api.depth;
+import static io.reprise.broker.it.fixture.Api.QUEUES;
+import static io.reprise.broker.it.fixture.Api.as;
+import static io.reprise.broker.it.fixture.Api.depth;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.it.fixture.Answer;
+import io.reprise.broker.it.fixture.Api;
+import io.reprise.broker.it.fixture.ManagementSuite;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.ArrayList;

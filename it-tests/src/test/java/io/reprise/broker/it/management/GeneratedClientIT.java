@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.fixture.Api;
+import io.reprise.broker.it.fixture.ManagementSuite;
 import io.reprise.client.ApiClient;
 import io.reprise.client.ApiException;
 import io.reprise.client.api.ActionApi;

@@ -1,9 +1,12 @@
 package io.reprise.broker.it.management;
 
-import static io.reprise.broker.it.management.Api.as;
+import static io.reprise.broker.it.fixture.Api.as;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.campaign.Campaign;
+import io.reprise.broker.it.fixture.Answer;
+import io.reprise.broker.it.fixture.Api;
+import io.reprise.broker.it.fixture.ManagementSuite;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

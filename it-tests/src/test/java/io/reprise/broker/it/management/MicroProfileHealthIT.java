@@ -3,6 +3,7 @@ package io.reprise.broker.it.management;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.fixture.OwnServer;
 import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.suite.BrokerEar;
 import jakarta.json.Json;

@@ -1,9 +1,11 @@
 package io.reprise.broker.it.management;
 
-import static io.reprise.broker.it.management.Api.as;
+import static io.reprise.broker.it.fixture.Api.as;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.it.fixture.Answer;
+import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.suite.SharedBroker;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.reprise.broker.it.suite;
 
-import io.reprise.broker.it.management.BrokerReset;
+import io.reprise.broker.it.fixture.BrokerReset;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.server.WildFlyServer;
 import java.net.URI;

@@ -1,10 +1,10 @@
 package io.reprise.broker.engine.cluster.live;
 
-import static io.reprise.broker.engine.vpn.InMemoryCluster.soon;
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.engine.vpn.InMemoryCluster;
+import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveEvent;

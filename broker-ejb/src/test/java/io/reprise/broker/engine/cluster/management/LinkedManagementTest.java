@@ -1,11 +1,11 @@
 package io.reprise.broker.engine.cluster.management;
 
-import static io.reprise.broker.engine.vpn.InMemoryCluster.soon;
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.engine.vpn.InMemoryCluster;
+import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.definition.OnConflict;
 import io.reprise.broker.model.endpoint.EndpointSettings;

@@ -1,0 +1,82 @@
+package io.reprise.broker.engine.cluster;
+
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.RecordingHandler;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.memory.MemoryBudget;
+import io.reprise.broker.model.spi.memory.MemoryUse;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What a node holds for a VPN that another node owns is charged to its memory budget. */
+class LinkedMemoryTest {
+    private static final long BUDGET_BYTES = 2 << 20;
+    private static final String BODY = "x".repeat(200_000);
+
+    private final InMemoryCluster cluster =
+            InMemoryCluster.start(2, settings -> settings.withMemoryBytes(BUDGET_BYTES));
+    private final MessageVpn linked = cluster.node(1).vpn();
+    private final MemoryBudget budget = MemoryBudget.of(cluster.node(1).engine());
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void messagesFetchedForStalledConsumersStayWithinTheBudgetAndArriveLater() {
+        Queue<Runnable> stalled = new ConcurrentLinkedQueue<>();
+        List<RecordingHandler> consumers = new ArrayList<>();
+        for (int i = 0; i < 30; i++) {
+            cluster.node(0)
+                    .administration()
+                    .createEndpoint(EndpointKind.QUEUE, "q" + i, TestVpn.queue(), TestVpn.filters("t"));
+            RecordingHandler handler = new RecordingHandler();
+            consumers.add(handler);
+            linked.openRemoteConnection(stalled::add)
+                    .attach(linked.bind(new BindRequest(EndpointKind.QUEUE, "q" + i, "test")), handler)
+                    .addCredit(10);
+        }
+
+        cluster.node(0)
+                .vpn()
+                .commit(WorkUnit.publishing(TestVpn.message("t", BODY)))
+                .orThrow();
+
+        soon().until(() -> stalled.size() >= consumers.size());
+        soon().untilAsserted(() ->
+                assertThat(budget.usedBytes(MemoryUse.CACHE)).isBetween((long) BODY.length(), BUDGET_BYTES));
+        soon().until(() -> {
+            for (Runnable task = stalled.poll(); task != null; task = stalled.poll()) {
+                task.run();
+            }
+            return consumers.stream().noneMatch(consumer -> consumer.deliveries.isEmpty());
+        });
+        assertThat(consumers).allMatch(consumer -> consumer.received().equals(List.of(BODY + ":1")));
+        assertThat(budget.usedBytes(MemoryUse.CACHE)).isZero();
+    }
+
+    @Test
+    void aSendIsChargedUntilItIsAnswered() {
+        cluster.node(0).port().hold();
+
+        PendingOutcome send = linked.submit(WorkUnit.publishing(TestVpn.message("t", BODY)));
+
+        assertThat(budget.usedBytes(MemoryUse.QUEUED)).isGreaterThanOrEqualTo(BODY.length());
+        cluster.node(0).heal();
+        send.await();
+        soon().until(() -> budget.usedBytes(MemoryUse.QUEUED) == 0);
+    }
+}

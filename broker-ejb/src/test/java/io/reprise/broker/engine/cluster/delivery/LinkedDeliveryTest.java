@@ -1,0 +1,230 @@
+package io.reprise.broker.engine.cluster.delivery;
+
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.consumer.DeliveryHandler;
+import io.reprise.broker.model.consumer.RemoteConnection;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Browse;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.delivery.FlowEnd;
+import io.reprise.broker.model.delivery.TemporaryEndpoint;
+import io.reprise.broker.model.delivery.TemporaryRequest;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.MessageState;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.LockSpi;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ForkJoinPool;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Consumers on {@code node1}, while {@code node0} owns the VPN. */
+class LinkedDeliveryTest {
+    private static final Duration WAIT = Duration.ofSeconds(30);
+    private final InMemoryCluster cluster = InMemoryCluster.start(2);
+    private final MessageVpn owner = cluster.node(0).vpn();
+    private final MessageVpn linked = cluster.node(1).vpn();
+
+    @BeforeEach
+    void createQueue() {
+        cluster.node(0)
+                .administration()
+                .createEndpoint(
+                        EndpointKind.QUEUE,
+                        "q",
+                        TestVpn.queue().with(Map.of("accessType", "exclusive", "maxRedelivery", 2L)),
+                        TestVpn.filters("q"));
+        for (String text : List.of("a", "b", "c")) {
+            owner.commit(WorkUnit.publishing(TestVpn.message("q", text))).orThrow();
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private static Flow bind(MessageVpn vpn) {
+        return vpn.bind(new BindRequest(EndpointKind.QUEUE, "q", "test"));
+    }
+
+    /** As {@code text:count}, with {@code ?} for a doubted delivery. */
+    private static String shown(Delivery delivery) {
+        return TestVpn.text(delivery) + ":" + delivery.deliveryCount() + (delivery.doubted() ? "?" : "");
+    }
+
+    private static List<String> receive(DeliverySession session, int count) {
+        return Stream.generate(() -> shown(requireNonNull(session.receive(WAIT))))
+                .limit(count)
+                .toList();
+    }
+
+    private List<String> backlog(String queue) {
+        Browse browser = linked.browse(EndpointKind.QUEUE, queue, "");
+        return Stream.generate(browser::next)
+                .takeWhile(Objects::nonNull)
+                .map(stored ->
+                        new String(stored.message().body(), StandardCharsets.UTF_8) + ":" + stored.deliveryCount())
+                .toList();
+    }
+
+    private long inFlight() {
+        return cluster.node(1).administration().messages(EndpointKind.QUEUE, "q").after(0, 10).stream()
+                .filter(message -> message.state() == MessageState.IN_FLIGHT)
+                .count();
+    }
+
+    private static void assertLost(CommitOutcome outcome) {
+        assertThat(outcome)
+                .isInstanceOfSatisfying(
+                        CommitOutcome.Rejected.class,
+                        rejected -> assertThat(rejected.code()).isEqualTo(ErrorCode.DELIVERY_LOST));
+    }
+
+    @Test
+    void anEndedLinkCountsPresentedDeliveriesAndSuspectsTakenOnes() {
+        Flow flow = bind(linked);
+        Flow standby = bind(owner);
+        TemporaryEndpoint temporary = linked.createTemporary(new TemporaryRequest.Queue());
+        DeliverySession session = flow.openSession();
+        session.receiveNow();
+        session.takeNow();
+        assertThat(List.of(flow.isActive(), standby.isActive())).containsExactly(true, false);
+
+        cluster.node(1).cut();
+
+        assertThat(receive(standby.openSession(), 3)).containsExactlyInAnyOrder("a:2?", "b:1?", "c:1");
+        soon().until(() -> flow.end().isPresent());
+        soon().until(() -> cluster.node(0)
+                .administration()
+                .endpoint(EndpointKind.QUEUE, temporary.name())
+                .isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rejectsUnitsThatDependOnAnEndedLink(boolean ownerDies) {
+        Delivery delivery = requireNonNull(bind(linked).openSession().receiveNow());
+        CompletableFuture<Boolean> lost = new CompletableFuture<>();
+        LockSpi lock = cluster.node(1)
+                .broker()
+                .coordination()
+                .orElseThrow()
+                .tryLock(linked.name(), "lock", "", () -> lost.complete(true))
+                .orElseThrow();
+
+        if (ownerDies) {
+            cluster.node(0).kill();
+        } else {
+            cluster.node(1).cut();
+            cluster.node(1).heal();
+        }
+        cluster.awaitReady();
+
+        Message output = TestVpn.message("q", "output");
+        assertLost(linked.commit(WorkUnit.publishing(output).acknowledge(delivery)));
+        assertLost(linked.commit(lock.fence(WorkUnit.publishing(output))));
+        assertThat(lost).succeedsWithin(WAIT);
+        assertThat(backlog("q")).hasSize(3);
+    }
+
+    @Test
+    void anAcknowledgementFetchesTheNextMessageUntilTheConsumerStops() {
+        DeliverySession session = bind(linked).openSession();
+        linked.commit(WorkUnit.acknowledging(requireNonNull(session.receiveNow())))
+                .orThrow();
+        assertThat(inFlight()).isZero();
+
+        session.takeAhead();
+        linked.commit(WorkUnit.acknowledging(requireNonNull(session.receiveNow())))
+                .orThrow();
+        soon().until(() -> inFlight() == 1);
+        session.cancelWait();
+
+        soon().until(() -> inFlight() == 0);
+        assertThat(receive(session, 1)).containsExactly("c:1");
+        assertThat(session.receiveNow()).isNull();
+    }
+
+    @Test
+    void aMessageFetchedAheadDoesNotOvertakeAFailedOne() {
+        DeliverySession session = bind(linked).openSession();
+        session.takeAhead();
+        Delivery first = requireNonNull(session.receiveNow());
+        assertThat(linked.commit(WorkUnit.acknowledging(first)
+                        .publish(Message.to(TopicName.queueTopic("missing")).build())))
+                .isInstanceOf(CommitOutcome.Rejected.class);
+        soon().until(() -> inFlight() == 2);
+
+        linked.fail(first).await().orThrow();
+
+        assertThat(receive(session, 3)).containsExactly("a:2", "b:1", "c:1");
+    }
+
+    @Test
+    void aFailedBatchReturnsUncountedAndIsRetriedSingly() {
+        DeliverySession session = bind(linked).openSession();
+        session.takeAhead();
+        Delivery first = requireNonNull(session.takeNow());
+        session.beginBatch(first);
+        List<Delivery> batch =
+                Stream.iterate(first, Objects::nonNull, session::extendBatch).toList();
+        assertThat(batch).map(LinkedDeliveryTest::shown).containsExactly("a:1", "b:1", "c:1");
+
+        batch.forEach(session::release);
+
+        Delivery again = requireNonNull(session.take(WAIT));
+        assertThat(shown(again)).isEqualTo("a:1?");
+        assertThat(session.beginBatch(again)).isTrue();
+        assertThat(session.extendBatch(again)).isNull();
+    }
+
+    @Test
+    void lostRemoteConnectionsCountOnlyThePoisonMessage() {
+        for (List<String> expected : List.of(List.of("a:1", "b:1", "c:1"), List.of("a:1?"), List.of("a:2?"))) {
+            List<String> received = new CopyOnWriteArrayList<>();
+            RemoteConnection connection = linked.openRemoteConnection(ForkJoinPool.commonPool());
+            try (Flow flow = bind(linked)) {
+                connection
+                        .attach(flow, new DeliveryHandler() {
+                            @Override
+                            public void onDelivery(Delivery delivery) {
+                                received.add(shown(delivery));
+                            }
+
+                            @Override
+                            public void onEnd(FlowEnd end) {
+                                received.add(end.reason());
+                            }
+                        })
+                        .addCredit(expected.size());
+                soon().untilAsserted(() -> assertThat(received).isEqualTo(expected));
+                connection.lost();
+            }
+        }
+
+        soon().untilAsserted(() -> assertThat(backlog("q")).containsExactly("b:1", "c:1"));
+    }
+}

@@ -1,0 +1,66 @@
+package io.reprise.broker.engine.deliver;
+
+import static io.reprise.broker.engine.fixture.ScalingBroker.report;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.fixture.ScalingBroker;
+import io.reprise.broker.model.message.Message;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Runs in its own JVM, to limit the heap and to disable the engine's assertions, which keep a record per message. */
+@Tag("bench")
+final class ColdBacklogTest {
+    private static final int SMALL = 500_000;
+    private static final int LARGE = 10_000_000;
+    private static final int PER_TRANSACTION = 1_000;
+
+    @Test
+    @Timeout(900)
+    void tenMillionMessagesFitASmallHeapAndDrainAsFastAsFew() throws Exception {
+        Process child = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xms256m",
+                        "-Xmx256m",
+                        "-XX:+ExitOnOutOfMemoryError",
+                        "-cp",
+                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+                        ColdBacklogTest.class.getName())
+                .redirectErrorStream(true)
+                .start();
+        try {
+            child.getInputStream().transferTo(System.out);
+
+            assertThat(child.waitFor()).isZero();
+        } finally {
+            child.destroy();
+        }
+    }
+
+    public static void main(String[] arguments) {
+        try (ScalingBroker broker = new ScalingBroker()) {
+            broker.engine().createQueue("q");
+            drainRate(broker, SMALL); // warm-up
+            double small = drainRate(broker, SMALL);
+
+            assertThat(drainRate(broker, LARGE)).isGreaterThan(0.8 * small);
+        }
+    }
+
+    /** Times the start of the drain, when the backlog is deepest. */
+    private static double drainRate(ScalingBroker broker, int messages) {
+        Message message = ScalingBroker.toQueue("q", 100).build();
+        Runnable half = () -> broker.publish(messages / 2, PER_TRANSACTION, i -> message);
+        CompletableFuture<Void> other = CompletableFuture.runAsync(half);
+        half.run();
+        other.join();
+        double reopenSeconds = report(messages + " messages, reopen, s", broker.reopen());
+        double rate = report(messages + " messages, drained per s", 1e6 / broker.drain("q", SMALL, PER_TRANSACTION));
+        report(messages + " messages, heap, MB", ScalingBroker.heapBytes() / 1e6);
+        assertThat(reopenSeconds).isLessThan(10);
+        return rate;
+    }
+}

@@ -1,0 +1,137 @@
+package io.reprise.broker.engine.deliver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.state.EntryIndex;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.testing.Seeds;
+import io.reprise.broker.model.topic.TopicName;
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Adds up the objects that the state and the dispatch keep, which does not depend on the garbage collector. */
+class MessageFootprintTest {
+    private static final int MESSAGES = 5_000;
+    private static final int OBJECT_BYTES = 32;
+
+    private TestVpn broker = TestVpn.start();
+
+    @AfterEach
+    void close() {
+        broker.close();
+    }
+
+    @Test
+    void aDelayedMessageCostsAtMost32BytesBeforeAndAfterARestart() {
+        broker.createQueue("q", "q");
+        Random random = new Random(Seeds.seed());
+        long empty = footprint();
+
+        publish(() -> broker.clock.millis() + 1 + random.nextInt(86_400_000));
+
+        assertThat(footprint() - empty).isLessThan(32L * MESSAGES);
+        broker = broker.restarted();
+        assertThat(broker.figures("q").delayedMsgCount()).isEqualTo(MESSAGES);
+        assertThat(footprint() - empty).isLessThan(32L * MESSAGES);
+    }
+
+    @Test
+    void failedAndDeadMessagesCostAtMost32Bytes() {
+        broker.createQueue("q", TestVpn.queue().with(EndpointAttributes.MAX_REDELIVERY, 2L), "q");
+        publish(() -> 0L);
+        long plain = footprint();
+
+        try (DeliverySession session = broker.consume("q")) {
+            IntStream.range(0, MESSAGES).forEach(i -> TestVpn.next(session));
+        }
+        assertThat(footprint() - plain).isLessThan(32L * MESSAGES);
+
+        assertThat(broker.administration.messages(EndpointKind.QUEUE, "q").deadLetter(""))
+                .isEqualTo(MESSAGES);
+        assertThat(footprint() - plain).isLessThan(32L * MESSAGES);
+    }
+
+    private void publish(Supplier<Long> deliveryTimeMillis) {
+        for (int sent = 0; sent < MESSAGES; sent += 500) {
+            WorkUnit unit = new WorkUnit();
+            for (int i = 0; i < 500; i++) {
+                unit.publish(Message.to(TopicName.of("q"))
+                        .deliveryTimeMillis(deliveryTimeMillis.get())
+                        .build());
+            }
+            broker.vpn.commit(unit).orThrow();
+        }
+    }
+
+    private long footprint() {
+        broker.awaitCommitter();
+        broker.duties.runCheckpoint();
+        EndpointDispatch dispatch = broker.core().dispatch().endpoint(broker.endpointId("q"));
+        return broker.core()
+                .atBoundary(state ->
+                        bytes(Arrays.asList(state, dispatch), Collections.newSetFromMap(new IdentityHashMap<>())));
+    }
+
+    /** Leaves out the entry index, whose size depends on how operations happened to share entries. */
+    private static long bytes(@Nullable Object object, Set<Object> seen) {
+        if (object == null
+                || object instanceof DispatchContext
+                || object instanceof Flow
+                || object instanceof EntryIndex
+                || !seen.add(object)) {
+            return 0;
+        }
+        if (object instanceof byte[] array) {
+            return OBJECT_BYTES + array.length;
+        }
+        long own = OBJECT_BYTES + (object.getClass().isArray() ? 8L * Array.getLength(object) : 0);
+        return own + children(object).mapToLong(child -> bytes(child, seen)).sum();
+    }
+
+    private static Stream<?> children(Object object) {
+        if (object instanceof Object[] array) {
+            return Arrays.stream(array);
+        }
+        if (object instanceof Collection<?> collection) {
+            return collection.stream();
+        }
+        if (object instanceof Map<?, ?> map) {
+            return Stream.concat(map.keySet().stream(), map.values().stream());
+        }
+        Class<?> type = object.getClass();
+        return type.isHidden() || !type.getName().startsWith("io.reprise")
+                ? Stream.empty()
+                : Arrays.stream(type.getDeclaredFields())
+                        .filter(field -> !field.getType().isPrimitive() && !Modifier.isStatic(field.getModifiers()))
+                        .map(field -> value(field, object));
+    }
+
+    private static Object value(Field field, Object owner) {
+        try {
+            field.setAccessible(true);
+            return field.get(owner);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

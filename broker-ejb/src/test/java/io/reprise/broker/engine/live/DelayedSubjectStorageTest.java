@@ -1,0 +1,109 @@
+package io.reprise.broker.engine.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.engine.log.BodyLocation;
+import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.live.LiveEvent;
+import io.reprise.broker.model.live.LiveRequest;
+import io.reprise.broker.model.live.LiveStart;
+import io.reprise.broker.model.live.LiveSubscription;
+import io.reprise.broker.model.live.SubjectPosition;
+import io.reprise.broker.model.management.VpnAttributes;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Delayed topic messages that no endpoint holds. */
+class DelayedSubjectStorageTest {
+    private static final TopicName SUBJECT = TopicName.of("a");
+
+    private TestVpn broker = TestVpn.start(settings -> settings.withCacheBytes(0));
+
+    @AfterEach
+    void close() {
+        broker.close();
+    }
+
+    private void publishDelayed() {
+        broker.vpn
+                .commit(WorkUnit.publishing(Message.to(SUBJECT)
+                        .text("due")
+                        .retained(true)
+                        .deliveryTimeMillis(
+                                broker.clock.millis() + Duration.ofHours(1).toMillis())
+                        .build()))
+                .orThrow();
+    }
+
+    private LiveSubscription subscribe(LiveStart start) {
+        LiveSubscription subscription =
+                broker.vpn.live().subscribe(LiveRequest.of(List.of(TopicFilter.of("a")), start, "test"), () -> {});
+        // Runs after the subscription in the live loop.
+        broker.vpn.live().snapshot(SUBJECT);
+        return subscription;
+    }
+
+    @Test
+    void survivesReclaimingAndSnapshotExpiryAndIsNotCountedTwice() {
+        broker.withoutHistory();
+        broker.administration.changeVpn(
+                broker.administration.vpn().settings().with(VpnAttributes.SNAPSHOT_EXPIRE_TIME, 60L), -1);
+        publishDelayed();
+        for (int i = 0; i < 1_100; i++) {
+            broker.publish("other", "x").orThrow();
+        }
+        broker.clock.advance(Duration.ofMinutes(2));
+        broker.duties.runAll();
+        broker.duties.runAll();
+        broker = broker.restarted();
+        assertThat(broker.vpn.live().snapshot(SUBJECT)).isEmpty();
+
+        broker.clock.advance(Duration.ofMinutes(58));
+
+        await().until(() -> broker.vpn.live().snapshot(SUBJECT).isPresent());
+        assertThat(broker.core().counters().published()).isZero();
+        assertThat(broker.core().counters().unrouted()).isZero();
+    }
+
+    @Test
+    void beyondTheLimitItIsReportedAsAGapAndStillNotDeliveredEarly() {
+        MessageSlot filler = new MessageSlot(
+                0,
+                "filler",
+                999_999_900,
+                4,
+                true,
+                false,
+                broker.clock.millis(),
+                0,
+                SubjectPosition.NONE,
+                List.of(),
+                BodyLocation.NOWHERE,
+                true,
+                Long.MAX_VALUE,
+                false,
+                null);
+        broker.core().write(draft -> draft.place(filler)).await().orThrow();
+        LiveSubscription live = subscribe(new LiveStart.Nothing());
+        long position = ((LiveEvent.Begun) Objects.requireNonNull(live.poll())).covers();
+
+        publishDelayed();
+
+        await().until(live::isEnded);
+        assertThat(live.endReason()).contains("limit for delayed messages");
+        broker = broker.restarted();
+        assertThat(subscribe(new LiveStart.AfterMessage(position)).poll()).isEqualTo(new LiveEvent.Recovered(false));
+        assertThat(broker.vpn.live().snapshot(SUBJECT)).isEmpty();
+        broker.clock.advance(Duration.ofHours(1));
+        assertThat(broker.vpn.live().snapshot(SUBJECT)).isPresent();
+    }
+}

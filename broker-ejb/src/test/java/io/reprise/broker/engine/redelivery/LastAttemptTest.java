@@ -1,0 +1,68 @@
+package io.reprise.broker.engine.redelivery;
+
+import static io.reprise.broker.engine.vpn.TestVpn.next;
+import static io.reprise.broker.engine.vpn.TestVpn.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.store.AppendResult;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** After a crash, a message's last allowed attempt runs alone, so that a neighbour's crash cannot use it up. */
+class LastAttemptTest {
+    @AutoClose
+    private final TestVpn broker = TestVpn.start();
+
+    @BeforeEach
+    void failOnceAndCrash() {
+        broker.createQueue("q", TestVpn.queue().with(Map.of("accessType", "non-exclusive", "maxRedelivery", 2L)), "q");
+        List.of("before", "last", "after").forEach(text -> broker.publish("q", text));
+        DeliverySession session = broker.consume("q");
+        Delivery before = next(session);
+        broker.vpn.fail(next(session)).await().orThrow();
+        session.giveBack(before);
+        broker.awaitCommitter();
+        broker.script.once((entry, really) -> AppendResult.of(AppendResult.Kind.ABANDONED, "crash"));
+        broker.publish("unrouted", "x");
+        broker.awaitServing();
+        broker.awaitCommitter();
+    }
+
+    @Test
+    void waitsForOtherSessionsAndThenExcludesThem() {
+        DeliverySession one = broker.consume("q");
+        DeliverySession other = broker.consume("q");
+        Delivery before = next(one);
+        assertThat(other.receiveNow()).isNull();
+
+        broker.acknowledge(before);
+        Delivery last = next(other);
+        assertThat(text(last)).isEqualTo("last");
+        assertThat(one.receiveNow()).isNull();
+
+        CompletableFuture<Boolean> woken = new CompletableFuture<>();
+        one.whenAvailable(() -> woken.complete(true));
+        broker.acknowledge(last);
+        woken.join();
+        assertThat(text(next(one))).isEqualTo("after");
+    }
+
+    @Test
+    void waitsAtMostTenSeconds() {
+        next(broker.consume("q"));
+        DeliverySession other = broker.consume("q");
+        assertThat(other.receiveNow()).isNull();
+
+        broker.clock.advance(Duration.ofSeconds(10));
+
+        assertThat(text(next(other))).isEqualTo("last");
+    }
+}

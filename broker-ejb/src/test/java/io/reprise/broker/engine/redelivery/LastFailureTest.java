@@ -1,0 +1,86 @@
+package io.reprise.broker.engine.redelivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.topic.TopicName;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class LastFailureTest {
+    private static final String DMQ = "#DEAD_MSG_QUEUE";
+
+    private TestVpn broker = TestVpn.start();
+
+    @BeforeEach
+    void publish() {
+        broker.createQueue("q", TestVpn.queue().with(Map.of("maxRedelivery", 2, "accessType", "non-exclusive")), "t");
+        broker.publish(Message.to(TopicName.of("t")).build());
+    }
+
+    @AfterEach
+    void close() {
+        broker.close();
+    }
+
+    private EndpointMessages messages(String queue) {
+        return broker.administration.messages(EndpointKind.QUEUE, queue);
+    }
+
+    private Optional<String> lastFailure(String queue) {
+        return messages(queue).after(0, 1).get(0).lastFailure().map(DeliveryFailure::message);
+    }
+
+    private void fail(String message) {
+        try (DeliverySession session = broker.consume("q")) {
+            Delivery delivery = TestVpn.next(session);
+            delivery.recordFailure(new DeliveryFailure("shop.OrderException", message));
+            session.release(delivery);
+            broker.awaitCommitter();
+        }
+    }
+
+    @Test
+    void aDeadLetterKeepsTheLastExceptionAcrossARestart() {
+        fail("first");
+        assertThat(lastFailure("q")).contains("first");
+        fail("second");
+
+        broker = broker.restarted();
+
+        assertThat(lastFailure(DMQ)).contains("second");
+    }
+
+    @Test
+    void aRetriedMessageStartsWithoutAnException() {
+        fail("first");
+        messages("q").deadLetter("");
+        assertThat(lastFailure(DMQ)).contains("first");
+
+        messages(DMQ).retry("");
+        assertThat(lastFailure("q")).isEmpty();
+        fail("second");
+        fail("third");
+
+        assertThat(lastFailure(DMQ)).contains("third");
+    }
+
+    @Test
+    void longAndMalformedTextIsStoredBounded() {
+        fail("first");
+        fail("\uD800" + "x".repeat(100_000));
+
+        broker = broker.restarted();
+
+        assertThat(lastFailure(DMQ)).contains("?" + "x".repeat(498) + "…");
+    }
+}

@@ -1,0 +1,326 @@
+package io.reprise.broker.engine.redelivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.engine.fixture.ReceiverFixture;
+import io.reprise.broker.engine.fixture.RecordingHandler;
+import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.consumer.RemoteConnection;
+import io.reprise.broker.model.consumer.RemoteReceiver;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.management.Alarms;
+import io.reprise.broker.model.vpn.Broker;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The rules for remote consumers in docs/guarantees.md. */
+class RemoteRedeliveryTest extends ReceiverFixture {
+    private record Link(RemoteConnection connection, RemoteReceiver receiver, RecordingHandler handler) {
+        List<String> received() {
+            return handler.received();
+        }
+
+        long token(int index) {
+            return handler.token(index);
+        }
+    }
+
+    private Link connect() {
+        return attach(broker.vpn().openRemoteConnection(tasks), "q");
+    }
+
+    private Link attach(RemoteConnection connection, String queue) {
+        run();
+        RecordingHandler handler = new RecordingHandler();
+        RemoteReceiver receiver = connection.attach(bind(queue), handler);
+        receiver.addCredit(100);
+        run();
+        return new Link(connection, receiver, handler);
+    }
+
+    private void settle(Link link, int index, Outcome outcome) {
+        link.receiver.settle(link.token(index), outcome).await().orThrow();
+        run();
+    }
+
+    private void crash(int times) {
+        for (int i = 0; i < times; i++) {
+            connect().connection.lost();
+        }
+    }
+
+    private void advance(long millis) {
+        clock.advance(Duration.ofMillis(millis));
+        run();
+    }
+
+    @Test
+    void anOrderlyCloseReturnsOpenDeliveriesUnchanged() {
+        publish("q", "a", "b");
+
+        connect().connection.close();
+
+        assertThat(connect().received()).containsExactly("a:1", "b:1");
+    }
+
+    @Test
+    void aSentDeliveryCanFailOrBeRejected() {
+        publish("q", "a", "b");
+        Link link = connect();
+
+        settle(link, 0, Outcome.FAIL);
+        settle(link, 1, Outcome.REJECT);
+
+        assertThat(link.received()).containsExactly("a:1", "b:1", "a:2");
+        assertThat(backlog("dead")).containsExactly("b:rejected");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyThePoisonMessageOfFiveIsDeadLettered(boolean restart) {
+        publish("q", "poison", "b", "c", "d", "e");
+
+        for (int i = 0; i < 4; i++) {
+            assertThat(backlog("dead")).isEmpty();
+            crash(1);
+            run();
+            if (restart) {
+                broker = broker.restarted();
+            }
+        }
+
+        assertThat(backlog("dead")).containsExactly("poison:consumer-lost");
+        assertThat(backlog("q")).containsExactly("b:0", "c:0", "d:0", "e:0");
+        assertThat(connect().received()).containsExactly("b:1?");
+    }
+
+    @Test
+    void doubtedMessagesGoOneAtATimeAndThenPrefetchResumes() {
+        publish("q", "a", "b");
+        crash(1);
+        publish("q", "c", "d");
+        Link link = connect();
+        assertThat(link.received()).containsExactly("a:1?");
+
+        settle(link, 0, Outcome.FAIL);
+        assertThat(link.received()).containsExactly("a:1?", "a:2?");
+        settle(link, 1, Outcome.ACCEPT);
+        assertThat(link.received()).endsWith("b:1?");
+        settle(link, 2, Outcome.ACCEPT);
+        assertThat(link.received()).endsWith("c:1", "d:1");
+    }
+
+    @Test
+    void probesWaitForTheWholeConnectionAndGoByStrikes() {
+        publish("q", "fewer");
+        crash(1);
+        publish("r", "more");
+        for (int i = 0; i < 2; i++) {
+            attach(broker.vpn().openRemoteConnection(tasks), "r").connection.lost();
+        }
+        publish("dead", "open");
+        Link busy = attach(broker.vpn().openRemoteConnection(tasks), "dead");
+        Link fewer = attach(busy.connection, "q");
+        Link more = attach(busy.connection, "r");
+        publish("dead", "later");
+        run();
+        assertThat(more.received()).isEmpty();
+
+        settle(busy, 0, Outcome.ACCEPT);
+        assertThat(more.received()).containsExactly("more:2?");
+        assertThat(fewer.received()).isEmpty();
+        settle(more, 0, Outcome.ACCEPT);
+        assertThat(fewer.received()).containsExactly("fewer:1?");
+        assertThat(busy.received()).containsExactly("open:1");
+        settle(fewer, 0, Outcome.ACCEPT);
+        assertThat(busy.received()).containsExactly("open:1", "later:1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1000", "2, 2000", "6, 32000", "7, 60000"})
+    void thePauseGrowsWithTheStrikesAndEndsForGood(int strikes, long pauseMillis) {
+        set("maxRedelivery", 20L);
+        publish("q", "a", "b", "c");
+        crash(strikes);
+        Link link = connect();
+
+        advance(pauseMillis - 1);
+        assertThat(link.received()).hasSize(1);
+        advance(1);
+        assertThat(link.received()).hasSize(3);
+
+        link.connection.lost();
+        assertThat(backlog("q")).containsExactly("a:" + strikes, "b:0", "c:0");
+    }
+
+    @Test
+    void aProbeIsNotCountedOnceAnotherLinkHasSent() {
+        publish("q", "a");
+        crash(1);
+        Link link = connect();
+        publish("r", "b");
+        Link other = attach(link.connection, "r");
+        advance(1_000);
+        assertThat(other.received()).containsExactly("b:1");
+
+        link.connection.lost();
+
+        assertThat(backlog("q")).containsExactly("a:0");
+    }
+
+    @Test
+    void aDrainThatWouldGetNothingEndsThePause() {
+        publish("q", "a", "b", "c");
+        crash(1);
+        Link link = connect();
+
+        link.receiver.drain();
+        run();
+
+        assertThat(link.received()).hasSize(3);
+        assertThat(link.handler.drains).containsExactly(97);
+    }
+
+    @Test
+    void pollingDoesNotRestartThePause() {
+        publish("q", "held");
+        Link link = connect();
+        link.receiver.revokeCredit();
+        publish("q", "doubted");
+        crash(1);
+        run();
+
+        for (int poll = 0; poll < 4; poll++) {
+            assertThat(link.received()).containsExactly("held:1");
+            link.receiver.addCredit(1);
+            link.receiver.drain();
+            run();
+            advance(400);
+        }
+
+        assertThat(link.received()).containsExactly("held:1", "doubted:1?");
+    }
+
+    @Test
+    void anUnfinishedTransactionCountsItsMessagesAndStrikesNoOther() {
+        publish("q", "a", "b");
+
+        for (int i = 0; i < 3; i++) {
+            Link link = connect();
+            link.receiver.enlist(link.token(0));
+            run();
+            link.connection.lost();
+        }
+        crash(1);
+
+        assertThat(backlog("dead")).containsExactly("a:redelivery");
+        assertThat(backlog("q")).containsExactly("b:0");
+    }
+
+    @Test
+    void aTransactionOutlivesItsLink() {
+        publish("q", "a", "b");
+        Link link = connect();
+        Delivery enlisted = Objects.requireNonNull(link.receiver.enlist(link.token(0)));
+        link.receiver.enlist(link.token(1));
+        link.receiver.close();
+
+        broker.vpn().commit(WorkUnit.acknowledging(enlisted)).orThrow();
+        settle(link, 1, Outcome.FAIL);
+
+        assertThat(backlog("q")).containsExactly("b:1");
+    }
+
+    @Test
+    void aBrokerStopDoubtsWithoutStrikes() {
+        publish("q", "a");
+        connect().connection.abort();
+        run();
+        broker = broker.restarted();
+        assertThat(connect().received()).containsExactly("a:1?");
+        publish("r", "b");
+        attach(broker.vpn().openRemoteConnection(tasks), "r");
+
+        broker.reopen(Broker.DEFAULT_VPN);
+        crash(1);
+
+        assertThat(backlog("q")).containsExactly("a:0");
+        assertThat(attach(broker.vpn().openRemoteConnection(tasks), "r").received())
+                .containsExactly("b:1?");
+    }
+
+    @Test
+    void withoutADeliveryLimitNothingPausesOrCounts() {
+        set("maxRedelivery", 0L);
+        publish("q", "a", "b");
+
+        crash(3);
+
+        assertThat(connect().received()).containsExactly("a:1?", "b:1?");
+    }
+
+    @Test
+    void withCountingOffTenStrikesRaiseAnAlarm() {
+        set("countLostDeliveries", false);
+        publish("q", "a");
+
+        crash(10);
+
+        assertThat(backlog("q")).containsExactly("a:0");
+        await().until(this::isAlarmed);
+        settle(connect(), 0, Outcome.ACCEPT);
+        await().until(() -> !isAlarmed());
+    }
+
+    private boolean isAlarmed() {
+        return broker.broker().shared(Alarms.class, Alarms::new).holding(AlarmCode.CONSUMERS_LOST, Broker.DEFAULT_VPN)
+                > 0;
+    }
+
+    @Test
+    void anExemptDeliveryReturnsUnchanged() {
+        publish("q", "a");
+        Link link = connect();
+        link.receiver.exempt(link.token(0));
+
+        link.connection.lost();
+
+        assertThat(connect().received()).containsExactly("a:1");
+    }
+
+    @Test
+    void aWithheldMessageGoesOnlyToOtherLinks() {
+        publish("q", "a");
+        Link link = connect();
+
+        link.receiver.withhold(link.token(0));
+        publish("q", "b");
+        run();
+
+        assertThat(link.received()).containsExactly("a:1", "b:1");
+        assertThat(connect().received()).containsExactly("a:1");
+    }
+
+    @Test
+    void theThirdReleaseIsDelayedByASecond() {
+        publish("q", "a");
+        Link link = connect();
+
+        for (int i = 0; i < 3; i++) {
+            settle(link, i, Outcome.RELEASE);
+        }
+
+        advance(999);
+        assertThat(link.received()).hasSize(3);
+        advance(1);
+        assertThat(link.received()).hasSize(4).containsOnly("a:1");
+    }
+}

@@ -1,0 +1,81 @@
+package io.reprise.broker.web.management.message;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.model.management.ReplayLogSettings;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.HttpServer;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MessageContentTest {
+    private static final String VPN = "SEMP/v2/monitor/msgVpns/default/";
+    private static final String HTML = "<b>hello</b>";
+
+    @RegisterExtension
+    final HttpServer server = new HttpServer().withQueue();
+
+    @BeforeEach
+    void publish() {
+        server.vpn()
+                .createReplayLog(
+                        "all", ReplayLogSettings.DEFAULTS.with(Map.of("ingressEnabled", true, "maxSpoolUsage", 1)));
+        server.queue()
+                .put(Message.to(TopicName.of("t"))
+                        .text(HTML)
+                        .contentType("text/html")
+                        .retained(true)
+                        .build());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"queues/q/msgs/1", "replayLogs/all/msgs/1", "snapshots/t"})
+    void downloadsAPayloadOnlyWithTheBrowseRole(String message) {
+        String path = VPN + message + "/payload";
+
+        Answer whole = server.as("browser").get(path);
+
+        assertThat(whole.text()).isEqualTo(HTML);
+        assertThat(whole.header("Content-Type")).isEqualTo("application/octet-stream");
+        assertThat(server.as("admin").get(path + "?maxBytes=3").text()).isEqualTo("<b>");
+        assertThat(server.as("admin").get(path + "?maxBytes=0").status()).isEqualTo(400);
+        assertThat(server.as("operator").get(path).status()).isEqualTo(403);
+        assertThat(server.as("browse").get(path).status()).isEqualTo(403);
+    }
+
+    @Test
+    void doesNotServeAMessageOfAnotherQueue() {
+        assertThat(server.as("admin")
+                        .get(VPN + "queues/%23DEAD_MSG_QUEUE/msgs/1/payload")
+                        .sempError())
+                .contains("NOT_FOUND");
+    }
+
+    @Test
+    void listsContentOnRequest() {
+        String list = VPN + "queues/q/msgs";
+
+        assertThat(server.as("browser").get(list + "?content=true").column("payloadPreview"))
+                .containsExactly(HTML);
+        assertThat(server.as("browser").get(list + "/1").data().getString("contentType"))
+                .isEqualTo("text/html");
+        assertThat(server.as("browser").get(list).text()).doesNotContain("payloadPreview");
+        assertThat(server.as("monitor").get(list + "?content=true").status()).isEqualTo(403);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "/1", "?where=lastExceptionMessage==*", "?select=lastException*"})
+    void keepsExceptionsAsPrivateAsPayloads(String suffix) {
+        String path = VPN + "queues/q/msgs" + suffix;
+
+        assertThat(server.as("browser").get(path).text()).contains("\"lastExceptionMessage\":");
+        assertThat(server.as("operator").get(path).text()).doesNotContain("\"lastExceptionMessage\":");
+        assertThat(server.as("operator").get(path).status()).isEqualTo(suffix.startsWith("?") ? 400 : 200);
+    }
+}

@@ -1,0 +1,214 @@
+package io.reprise.broker.web.management.message;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.model.delivery.DeadLetter;
+import io.reprise.broker.model.delivery.DeathReason;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.MessageState;
+import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.Call;
+import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestEngine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MessagesTest {
+    private static final String VPN = "msgVpns/default";
+    private static final String DMQ = "#DEAD_MSG_QUEUE";
+    private static final String DMQ_PATH = "queues/%23DEAD_MSG_QUEUE";
+
+    @RegisterExtension
+    final HttpServer server = new HttpServer();
+
+    private final TestEngine engine = server.engine();
+
+    @BeforeEach
+    void createQueueWithMessages() {
+        engine.createEndpoint(EndpointKind.QUEUE, "q", ">");
+        engine.createEndpoint(EndpointKind.TOPIC_ENDPOINT, "q", ">");
+        engine.changeEndpoint(EndpointKind.TOPIC_ENDPOINT, "q", Map.of("deliveryDelay", 600));
+        engine.publish(IntStream.rangeClosed(1, 23)
+                .mapToObj(i ->
+                        Message.to(TopicName.of("t" + i)).property("size", i).build())
+                .toArray(Message[]::new));
+    }
+
+    private List<MessageView> queue(String name) {
+        return server.vpn().messages(EndpointKind.QUEUE, name).after(0, 100);
+    }
+
+    private List<MessageView> topicEndpoint() {
+        return server.vpn().messages(EndpointKind.TOPIC_ENDPOINT, "q").after(0, 100);
+    }
+
+    private Answer act(String path, String json) {
+        return server.as("operator").json("PUT", "SEMP/v2/action/" + VPN + "/" + path, json);
+    }
+
+    @Test
+    void showsAMessageWithTimesInSeconds() {
+        // Every field gets a different value, so that a swapped field shows.
+        Optional<DeadLetter> death = Optional.of(new DeadLetter(DeathReason.TTL, "home", 4_000, 3));
+        MessageView view = new MessageView(
+                3,
+                new ReplicationGroupMsgId(1, 3),
+                "t3",
+                10,
+                4,
+                5_999,
+                7_001,
+                2,
+                MessageState.DELAYED,
+                9_999,
+                "",
+                death);
+        server.spy()
+                .intercept(
+                        EndpointMessages.class,
+                        "message",
+                        call -> call.argument(Long.class) == 3 ? Optional.of(view) : call.proceed());
+        Answer answer = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues/q/msgs/3");
+
+        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+        assertThat(answer.data().toString())
+                .isEqualTo("{\"msgVpnName\":\"default\",\"queueName\":\"q\",\"msgId\":3,"
+                        + "\"replicationGroupMsgId\":\"rmid1:00000-00000000001-00000000-00000003\","
+                        + "\"topic\":\"t3\",\"size\":10,\"priority\":4,\"spooledTime\":5,\"expiryTime\":8,"
+                        + "\"deliveryCount\":2,\"redelivered\":true,\"state\":\"delayed\",\"delayedUntil\":10,"
+                        + "\"heldReason\":\"\",\"deathReason\":\"ttl\",\"deathEndpointName\":\"home\","
+                        + "\"deathTime\":4,\"deathCount\":3}");
+    }
+
+    @Test
+    void listsThemPageByPageInTheOrderOfTheirIds() {
+        List<String> seen = new ArrayList<>();
+        String query = "count=10&select=msgId,topic";
+        while (!query.isEmpty()) {
+            Answer page = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues/q/msgs?" + query);
+            assertThat(page.status()).as(page.text()).isEqualTo(200);
+            assertThat(page.meta().getInt("count")).isEqualTo(23);
+            seen.addAll(page.column("topic"));
+            query = page.nextPage();
+        }
+
+        assertThat(seen)
+                .hasSize(23)
+                .startsWith("t1", "t2")
+                .endsWith("t22", "t23")
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void filtersThemByWhatTheyAre() {
+        Answer some = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues/q/msgs?where=topic==t1*,msgId%3E15");
+        Answer none = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "/queues/q/msgs?where=state==held");
+
+        assertThat(some.column("topic")).containsExactly("t16", "t17", "t18", "t19");
+        assertThat(none.column("topic")).isEmpty();
+    }
+
+    @Test
+    void sendsDeadOnesHomeAndSaysWhichStay() {
+        server.vpn().messages(EndpointKind.QUEUE, "q").deadLetter("size <= 11");
+        engine.createEndpoint(EndpointKind.QUEUE, "gone");
+        Message orphan = Message.to(TopicName.queueTopic("gone")).build();
+        engine.publish(orphan, orphan, Message.to(TopicName.queueTopic(DMQ)).build());
+        server.vpn().messages(EndpointKind.QUEUE, "gone").deadLetter("");
+        server.vpn().deleteEndpoint(EndpointKind.QUEUE, "gone");
+
+        Answer some = act(DMQ_PATH + "/retryMsgs", "{'selector':'size > 7'}");
+        Answer all = act(DMQ_PATH + "/retryMsgs", "{}");
+
+        assertThat(all.status()).as(all.text()).isEqualTo(200);
+        assertThat(all.data().toString()).contains("\"retriedMsgCount\":7").contains("\"stayedMsgCount\":3");
+        assertThat(all.data().getJsonObject("stayed").toString()).isEqualTo("{\"not-dead\":1,\"origin-deleted\":2}");
+        assertThat(some.data().getInt("retriedMsgCount")).isEqualTo(4);
+        assertThat(queue("q")).hasSize(23);
+    }
+
+    @Test
+    void deletesBySelectorAndReleasesDelayedOnes() {
+        Answer deleted = act("topicEndpoints/q/deleteMsgs", "{'selector':'size > 5'}");
+        Answer released = act("topicEndpoints/q/releaseMsgs", "{}");
+
+        assertThat(deleted.data().getInt("deletedMsgCount")).isEqualTo(18);
+        assertThat(released.data().getInt("releasedMsgCount")).isEqualTo(5);
+        assertThat(topicEndpoint()).hasSize(5).allMatch(message -> message.state() == MessageState.FREE);
+        assertThat(queue("q")).hasSize(23);
+    }
+
+    @Test
+    void movesToTheDeadMessageQueueBySelector() {
+        Answer moved = act("queues/q/deadLetterMsgs", "{'selector':'size > 5'}");
+
+        assertThat(moved.data().getInt("deadLetteredMsgCount")).isEqualTo(18);
+        assertThat(queue("q")).extracting(MessageView::msgId).containsExactly(1L, 2L, 3L, 4L, 5L);
+        assertThat(queue(DMQ)).hasSize(18);
+    }
+
+    @Test
+    void retriesDeletesAndReleasesOne() {
+        server.vpn().messages(EndpointKind.QUEUE, "q").deadLetter("size <= 2");
+        String dead = DMQ_PATH + "/msgs/" + queue(DMQ).get(0).msgId();
+
+        for (String action : List.of(dead + "/retry", "queues/q/msgs/5/delete", "topicEndpoints/q/msgs/6/release")) {
+            assertThat(act(action, "{}").status()).as(action).isEqualTo(200);
+        }
+
+        assertThat(queue("q")).extracting(MessageView::topic).hasSize(21).doesNotContain("t2", "t5");
+        assertThat(topicEndpoint())
+                .filteredOn(message -> message.state() == MessageState.FREE)
+                .extracting(MessageView::msgId)
+                .containsExactly(6L);
+        assertThat(act("queues/q/msgs/99/delete", "{}").sempError()).isEqualTo("6 NOT_FOUND");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "queues/q/retryMsgs             | {'selector':5}         | 11 INVALID_PARAMETER",
+                "queues/q/retryMsgs             | {'selector':''}        | 11 INVALID_PARAMETER",
+                "queues/q/retryMsgs             | {'selector':null}      | 11 INVALID_PARAMETER",
+                "queues/q/deleteMsgs            | {'selektor':'a=1'}     | 11 INVALID_PARAMETER",
+                "queues/q/releaseMsgs           | {'selector':'a=1'}     | 11 INVALID_PARAMETER",
+                "queues/q/releaseMsgs?x=1       | {}                     | 11 INVALID_PARAMETER",
+                "queues/q/msgs/5/delete         | {'force':true}         | 11 INVALID_PARAMETER",
+                "queues/q/msgs/five/delete      | {}                     | 11 INVALID_PARAMETER",
+                "queues/q/msgs/5/explode        | {}                     | 11 INVALID_PARAMETER",
+                "queues/none/retryMsgs          | {}                     | 6 NOT_FOUND",
+                "queues/none/msgs/5/delete      | {}                     | 6 NOT_FOUND",
+                "topicEndpoints/q/retryMsgs     | {}                     | 89 NOT_ALLOWED",
+                "topicEndpoints/q/msgs/5/retry  | {}                     | 89 NOT_ALLOWED"
+            })
+    void refusesWhatItDoesNotKnowAndDoesNothing(String path, String json, String error) {
+        Answer answer = act(path, json);
+
+        assertThat(answer.status()).as(answer.text()).isEqualTo(400);
+        assertThat(answer.sempError()).isEqualTo(error);
+        assertThat(engine.actions()).noneMatch(Call::hasReturned);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"queues/q/msgs/x, 11 INVALID_PARAMETER", "queues/q/msgs/99, 6 NOT_FOUND", "queues/r/msgs, 6 NOT_FOUND"})
+    void findsOnlyWhatIsThere(String path, String error) {
+        assertThat(server.as("monitor")
+                        .get("SEMP/v2/monitor/" + VPN + "/" + path)
+                        .sempError())
+                .isEqualTo(error);
+    }
+}

@@ -1,0 +1,54 @@
+package io.reprise.broker.web.management.vpn;
+
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.spi.management.Alarms;
+import io.reprise.broker.web.Answer;
+import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestEngine;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class ClusterMonitoringTest {
+    private final InMemoryCluster cluster = InMemoryCluster.start(2);
+
+    @RegisterExtension
+    final HttpServer other = new HttpServer(new TestEngine(cluster, 1));
+
+    @Test
+    void showsTheOwnerAndItsAlarmsOnAnotherNode() {
+        cluster.node(0)
+                .broker()
+                .shared(Alarms.class, Alarms::new)
+                .raise(AlarmCode.LISTENER_DOWN, "default", "amqp", "in use", HttpServer.NOW);
+
+        assertThat(monitor("nodes?where=state==member").column("ownedMsgVpnCount"))
+                .containsExactly("1", "0");
+        assertThat(monitor("nodes?where=local==true").column("transactionNodeId"))
+                .containsExactly("node1");
+        assertThat(monitor("msgVpns?where=state==ACTIVE").column("ownerNode")).containsExactly("node0");
+        assertThat(monitor("msgVpns/default/alarms?where=subject==amqp").column("nodeName"))
+                .containsExactly("node0");
+        assertThat(other.as("monitor").get("health/ready").status()).isEqualTo(200);
+        assertThat(other.as("monitor").get("metrics").text())
+                .contains("reprise_cluster_nodes{state=\"member\"} 2.0", "reprise_vpn_active{vpn=\"default\"} 0.0");
+    }
+
+    @Test
+    void aNodeThatCannotReachTheOwnerIsNotReadyAndSaysWhy() {
+        cluster.node(1).cut();
+
+        soon().untilAsserted(
+                        () -> assertThat(monitor("nodes").column("state")).containsExactly("unreachable", "member"));
+        soon().until(() -> other.as("monitor").get("health/ready").status() == 503);
+        assertThat(monitor("msgVpns?where=state!=ACTIVE").column("ownerNode")).containsExactly("node0");
+        assertThat(monitor("msgVpns/default/alarms").status()).isEqualTo(200);
+    }
+
+    private Answer monitor(String path) {
+        return other.as("monitor").get("SEMP/v2/monitor/" + path);
+    }
+}

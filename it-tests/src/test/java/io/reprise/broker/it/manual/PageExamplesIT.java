@@ -1,0 +1,191 @@
+package io.reprise.broker.it.manual;
+
+import static io.reprise.broker.it.fixture.Api.as;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.reprise.broker.it.fixture.Api;
+import io.reprise.broker.it.fixture.ExampleStage;
+import io.reprise.broker.it.fixture.ManagementSuite;
+import io.reprise.broker.it.suite.SharedBroker;
+import jakarta.json.Json;
+import jakarta.json.JsonArray;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the curl examples of the README and the manual, and compares the responses with those that the pages show. */
+@RunAsClient
+class PageExamplesIT extends ManagementSuite {
+    /** The activation that the pages use as an example. */
+    private static final String SOME_ACTIVATION = "shop.OrderBean%231";
+
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /** Response fields that the page has assigned to shell variables. */
+    private final Map<String, String> taken = new HashMap<>();
+
+    private String activation = "";
+
+    @AfterEach
+    void clear() {
+        ExampleStage.setAnew();
+        ExampleStage.clear();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "topics-and-queues.md",
+                "replay.md",
+                "redelivery.md",
+                "snapshots.md",
+                "live-http.md",
+                "definitions.md",
+                "security.md",
+                "webhooks.md",
+                "operations.md"
+            })
+    void pageRunsFromTopToBottomWithoutPreparation(String page) throws Exception {
+        runPage("docs/" + page);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"management-api.md", "monitoring.md", "http-messaging.md"})
+    void eachBlockRunsAgainstTheObjectsThatItNames(String page) throws Exception {
+        for (List<CurlExample> block : blocks("docs/" + page)) {
+            activation = Api.encoded(ExampleStage.setAnew().getOrDefault("activationName", ""));
+            if (block.stream().anyMatch(CurlExample::creates)) {
+                ExampleStage.clear();
+            } else if (block.stream().anyMatch(CurlExample::consumes)) {
+                ExampleStage.letMessagesOut();
+            }
+            run(block);
+        }
+    }
+
+    @Test
+    void readmeReplaysFromALogThatWasJustCreated() throws Exception {
+        SharedBroker.client().createReplayLog("demonstration", Map.of("maxSpoolUsage", 20));
+        for (String topic : List.of("us/earthquake/strong", "us/earthquake/minor", "ak/earthquake/strong")) {
+            SharedBroker.client().publish("quakes/" + topic, "{}");
+        }
+
+        runPage("README.md");
+
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(Api.depth("audit")).isEqualTo(2));
+    }
+
+    @Test
+    void failsWhenAPageShowsAWrongResponse() {
+        List<CurlExample> block = blocks("docs/snapshots.md").get(0);
+        CurlExample publish = block.get(0);
+        CurlExample read = block.get(block.size() - 1);
+
+        assertThatThrownBy(() -> check(publish.expecting(read.expected())))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("SNAPSHOT");
+    }
+
+    private static List<List<CurlExample>> blocks(String page) {
+        List<List<CurlExample>> blocks = PageExamples.of(page);
+        assertThat(blocks).as("examples in " + page).isNotEmpty();
+        return blocks;
+    }
+
+    private void runPage(String page) throws Exception {
+        for (List<CurlExample> block : blocks(page)) {
+            run(block);
+        }
+    }
+
+    private void run(List<CurlExample> block) throws Exception {
+        for (CurlExample example : block) {
+            if (example.verb().equals("GET")) {
+                // Reads observe asynchronous effects, such as a replay or a bean that resumes.
+                await().atMost(TIMEOUT).pollDelay(Duration.ZERO).untilAsserted(() -> check(example));
+            } else {
+                check(example);
+            }
+        }
+    }
+
+    private void check(CurlExample example) throws Exception {
+        Result result = call(example, example.address(taken), activation);
+        String exchange = example.line() + " returned " + result.body();
+        assertThat(result.status()).as(exchange).isBetween(200, 299);
+        assertThat(result.body()).as(exchange).doesNotContain("\"messages\":[]", "\"gone\"");
+        if (!example.expected().isEmpty()) {
+            assertContains(json(result.body()), json(example.expected()), exchange);
+        }
+        if (!example.taken().isEmpty()) {
+            taken.put(example.taken(), json(result.body()).getString(example.taken()));
+        }
+    }
+
+    /** An excerpt may omit fields of objects, but no elements of arrays. */
+    private static void assertContains(JsonValue actual, JsonValue excerpt, String exchange) {
+        if (excerpt instanceof JsonObject fields && actual instanceof JsonObject object) {
+            fields.forEach((name, value) -> assertContains(object.getOrDefault(name, JsonValue.NULL), value, exchange));
+        } else if (excerpt instanceof JsonArray elements && actual instanceof JsonArray array) {
+            assertThat(array).as(exchange).hasSameSizeAs(elements);
+            for (int i = 0; i < elements.size(); i++) {
+                assertContains(array.get(i), elements.get(i), exchange);
+            }
+        } else {
+            assertThat(actual).as(exchange).isEqualTo(excerpt);
+        }
+    }
+
+    private static JsonObject json(String text) {
+        return Json.createReader(new StringReader(text)).readObject();
+    }
+
+    /** A response. The body of an event stream is not read. */
+    private record Result(int status, String body) {}
+
+    private static Result call(CurlExample example, String spelled, String activation)
+            throws IOException, InterruptedException {
+        String address = spelled.replaceFirst(
+                        "http://localhost:8080/reprise/", Api.root().toString())
+                .replace(SOME_ACTIVATION, activation);
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address))
+                .method(example.verb(), BodyPublishers.ofString(example.body()))
+                .header("Authorization", as(user(example)).authorization());
+        for (int i = 0; i < example.headers().size(); i += 2) {
+            request.header(example.headers().get(i), example.headers().get(i + 1));
+        }
+        HttpResponse<InputStream> response = HTTP.send(request.build(), BodyHandlers.ofInputStream());
+        try (InputStream body = response.body()) {
+            String text = example.isStream() ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8);
+            return new Result(response.statusCode(), text);
+        }
+    }
+
+    /** The pages' application is a client. */
+    private static String user(CurlExample example) {
+        return example.user().equals("app") ? "client" : example.user();
+    }
+}
