@@ -6,8 +6,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * The replay log beside a naive list of what it should hold, through publishes, branches, acknowledgements, trims, other quotas, filters,
- * compaction, restarts and rebuilds. A failure names its seed; {@code -Dlog.seed=<seed>} runs it alone, and {@code -Dlog.runs=<n>} more of
- * them than usual.
+ * compaction, restarts and rebuilds. A failure names its seed; {@code -Dreprise.seed=<seed>} runs that one first.
+ * {@code -Dlog.runs=<n>} sets the number of seeds.
  */
 class ReplayLogModelTest {
     private static final int STEPS = 120;
@@ -19,11 +19,5 @@ class ReplayLogModelTest {
         for (long seed = first; seed < first + runs; seed++) {
             ReplayLogRun.run(seed, STEPS);
         }
-    }
-
-    @Test
-    @EnabledIfSystemProperty(named = "log.seed", matches = "\\d+")
-    void runsOneSeed() {
-        ReplayLogRun.run(Long.getLong("log.seed"), STEPS);
     }
 }

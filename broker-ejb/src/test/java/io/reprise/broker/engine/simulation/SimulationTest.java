@@ -45,10 +45,10 @@ class SimulationTest {
         search.assertClean();
     }
 
+    /** Runs the traces that a failure printed, or else a sample. */
     @Test
-    @EnabledIfSystemProperty(named = Trace.PROPERTY, matches = ".+")
     void repeatsTrace() {
-        Stream.of(System.getProperty(Trace.PROPERTY).split(" "))
+        Stream.of(System.getProperty(Trace.PROPERTY, "single:4:0,15,40").split(" "))
                 .map(Trace::parse)
                 .forEach(search::run);
         search.assertClean();

@@ -6,8 +6,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Recovery after a crash at any moment is exact [LOG.md L15]. A failure names its seed; {@code -Dfold.seed=<seed>} runs it alone, and
- * {@code -Psystem -Dfold.runs=<n>} more of them than usual, from {@code -Dfold.from=<seed>} on.
+ * Recovery after a crash at any moment is exact [LOG.md L15]. A failure names its seed; {@code -Dreprise.seed=<seed>} runs that
+ * one first. {@code -Psystem -Dfold.runs=<n>} sets the number of seeds.
  */
 class CrashRecoveryTest {
     private static final int STEPS = 150;
@@ -25,15 +25,9 @@ class CrashRecoveryTest {
     }
 
     private static void run(long firstRun, long runs) {
-        long from = Long.getLong("fold.from", Seeds.seed());
+        long from = Seeds.seed();
         for (long seed = from + firstRun; seed < from + runs; seed++) {
             CrashSimulation.run(seed, STEPS);
         }
-    }
-
-    @Test
-    @EnabledIfSystemProperty(named = "fold.seed", matches = "\\d+")
-    void runsOneSeed() {
-        CrashSimulation.run(Long.getLong("fold.seed"), STEPS);
     }
 }

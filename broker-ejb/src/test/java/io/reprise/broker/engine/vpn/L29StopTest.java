@@ -69,7 +69,9 @@ class L29StopTest {
 
         broker.life.drain(Duration.ofMillis(20));
 
+        assertThat(broker.figures("q").inFlightMsgCount()).isEqualTo(1);
         broker.acknowledge(held);
+        assertThat(broker.spooled("q")).isZero();
     }
 
     @Test

@@ -96,7 +96,7 @@ class ActivationPropertiesTest {
     @ParameterizedTest
     @MethodSource("notBuilt")
     void whatIsNotBuiltMayBeSetToItsDefault(ActivationProperty property) throws Exception {
-        parse(Map.of(property.key(), property.defaultText()));
+        assertThat(parse(Map.of(property.key(), property.defaultText()))).isEqualTo(parse(Map.of()));
     }
 
     @ParameterizedTest
