@@ -2,7 +2,6 @@ package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.model.testing.Seeds;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * The replay log beside a naive list of what it should hold, through publishes, branches, acknowledgements, trims, other quotas, filters,

@@ -3,7 +3,6 @@ package io.reprise.broker.engine.state;
 import io.reprise.broker.model.testing.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Recovery after a crash at any moment is exact [LOG.md L15]. A failure names its seed; {@code -Dreprise.seed=<seed>} runs that

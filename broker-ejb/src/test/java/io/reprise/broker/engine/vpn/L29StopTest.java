@@ -1,13 +1,12 @@
 package io.reprise.broker.engine.vpn;
 
-import io.reprise.broker.engine.fixture.ScriptedStore;
-
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;

@@ -1,5 +1,8 @@
 package io.reprise.broker.it.access;
 
+import static io.reprise.broker.it.fixture.Api.as;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.reprise.broker.it.fixture.Answer;
 import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.fixture.ApiDocument;
@@ -7,10 +10,6 @@ import io.reprise.broker.it.fixture.ApiOperation;
 import io.reprise.broker.it.fixture.BrokerState;
 import io.reprise.broker.it.fixture.ExampleStage;
 import io.reprise.broker.it.fixture.ManagementSuite;
-
-import static io.reprise.broker.it.fixture.Api.as;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
@@ -38,6 +37,9 @@ class AccessTableIT extends ManagementSuite {
     private static final Pattern ROW = Pattern.compile("\\| `(\\w+)` \\| `.*` \\| (.*) \\|");
     private static final Map<String, String> TABLE = new HashMap<>();
 
+    /** Whether the previous operation left the objects of {@link ExampleStage} as they were created. */
+    private static boolean unchangedStage;
+
     static Stream<ApiOperation> operations() throws IOException {
         try (Stream<String> lines = Files.lines(Path.of("..", "docs", "access.md"))) {
             lines.map(ROW::matcher).filter(Matcher::matches).forEach(row -> TABLE.put(row.group(1), row.group(2)));
@@ -54,7 +56,9 @@ class AccessTableIT extends ManagementSuite {
     @MethodSource("operations")
     void opensItselfToWhomTheTableNamesAndToNobodyElse(ApiOperation operation) {
         String who = Objects.requireNonNull(TABLE.get(operation.id()), operation.id());
-        Map<String, String> values = ExampleStage.setFor(operation);
+        boolean reuse = unchangedStage && onlyReads(operation);
+        unchangedStage = false;
+        Map<String, String> values = reuse ? ExampleStage.valuesFor(operation) : ExampleStage.setFor(operation);
         String before = BrokerState.read();
 
         for (String user : USERS) {
@@ -67,9 +71,9 @@ class AccessTableIT extends ManagementSuite {
         }
 
         assertThat(BrokerState.read()).isEqualTo(before);
+        boolean untouched = true;
         for (String user : USERS) {
             if (isAllowed(who, user)) {
-                boolean untouched = operation.verb().equals("GET");
                 Map<String, String> own = new HashMap<>(untouched ? values : ExampleStage.setFor(operation));
                 own.putAll(ExampleStage.consumerFor(operation, user));
                 int status = send(as(user), operation, own).status();
@@ -77,13 +81,22 @@ class AccessTableIT extends ManagementSuite {
                 assertThat(unknown ? status != 401 && status != 403 && status < 500 : status / 100 == 2)
                         .as(user + ": " + status)
                         .isTrue();
+                untouched = operation.verb().equals("GET");
             }
         }
+        unchangedStage = onlyReads(operation);
     }
 
     @Test
     void servesTheDocumentThatIsCheckedIn() throws IOException {
         assertThat(as("guest").get("openapi.json").text()).isEqualTo(Files.readString(ApiDocument.FILE));
+    }
+
+    /** An operation on a flow is excluded, because its preparation binds a consumer. */
+    private static boolean onlyReads(ApiOperation operation) {
+        return operation.verb().equals("GET")
+                && operation.isSemp()
+                && !operation.template().contains("{flowId}");
     }
 
     private static boolean isAllowed(String who, String user) {
