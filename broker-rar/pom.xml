@@ -213,6 +213,27 @@
                 </goals>
                 <configuration>
                   <groups>${test.tags.default}</groups>
+                  <excludes>
+                    <exclude>**/*$*</exclude>
+                    <exclude>**/ArchitectureTest.java</exclude>
+                    <!-- The *OverLinkTest suites already run these over a link -->
+                    <exclude>**/AcknowledgingTest.java</exclude>
+                    <exclude>**/BrowsingTest.java</exclude>
+                    <exclude>**/DestinationOptionsTest.java</exclude>
+                    <exclude>**/DurableSubscriptionTest.java</exclude>
+                    <exclude>**/LinkProtocolTest.java</exclude>
+                    <exclude>**/ListenerTest.java</exclude>
+                    <exclude>**/MqttRetainedTest.java</exclude>
+                    <exclude>**/NarayanaTest.java</exclude>
+                    <exclude>**/NonDurableConsumerTest.java</exclude>
+                    <exclude>**/ReceivingTest.java</exclude>
+                    <exclude>**/RecoveryOfAllVpnsTest.java</exclude>
+                    <exclude>**/RemoteQueueTest.java</exclude>
+                    <exclude>**/RemoteTopicTest.java</exclude>
+                    <exclude>**/TemporaryDestinationTest.java</exclude>
+                    <exclude>**/TransactedSessionTest.java</exclude>
+                    <exclude>**/VpnXaResourceTest.java</exclude>
+                  </excludes>
                   <reportNameSuffix>linked</reportNameSuffix>
                   <systemPropertyVariables>
                     <reprise.test.linked>true</reprise.test.linked>
