@@ -5,6 +5,8 @@ import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.work.SerialExecutor;
+import java.util.concurrent.Executor;
 
 /**
  * A flow that the owner has bound for another node.
@@ -12,7 +14,12 @@ import io.reprise.broker.model.spi.consumer.ConsumerFlow;
  * @param vpn stores the flow's failed attempts
  * @param reads where its sessions take messages, which may wait for the database
  */
-record HostedFlow(Link link, long id, ConsumerFlow flow, VpnSpi vpn, TaskQueue reads) {
+record HostedFlow(Link link, long id, ConsumerFlow flow, VpnSpi vpn, Executor reads) {
+    /** Runs tasks in order on the link's workers. After a failure the other node would wait for ever, so the link ends. */
+    static Executor serialTasks(Link link) {
+        return new SerialExecutor(link.workers(), () -> link.end("a delivery task failed"));
+    }
+
     void reportIfEnded() {
         flow.end().ifPresent(this::reportEnd);
     }

@@ -137,7 +137,9 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
     private void bind(long id, Caller caller, BindRequest request) {
         VpnSpi vpn = broker.vpn(link.vpnName());
         flows.add(
-                id, new HostedFlow(link, id, broker.redelivery().bindFlow(caller, request), vpn, new TaskQueue(link)));
+                id,
+                new HostedFlow(
+                        link, id, broker.redelivery().bindFlow(caller, request), vpn, HostedFlow.serialTasks(link)));
     }
 
     private void openSession(HostedFlow flow, long id) {
