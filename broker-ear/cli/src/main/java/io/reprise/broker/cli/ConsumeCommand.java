@@ -65,7 +65,7 @@ final class ConsumeCommand implements Runnable {
         }
     }
 
-    /** Takes one message at a time, so that an interruption costs at most one message a delivery attempt. */
+    /** Takes one message at a time, so that an interruption counts a delivery attempt for at most one message. */
     private void receive(String consumer) {
         for (long received = 0; count == null || received < count; received++) {
             Optional<JsonObject> message = next(consumer);

@@ -40,7 +40,7 @@ final class InputLines {
         }
     }
 
-    /** The number of the line last read, starting at 1. */
+    /** Returns the number of the line last read, starting at 1. */
     long number() {
         return number;
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Lists the first messages of a queue, and says so if there are more. */
+/** Lists the first messages of a queue, and prints a note if there are more. */
 final class MessageList {
     private static final int PREVIEW_LENGTH = 60;
 

@@ -76,7 +76,10 @@ record ReplayCommands(Session session) {
         }
     }
 
-    /** Makes a dry run. If the log is younger than the age, which the broker rejects, removes the start from the request. */
+    /**
+     * Makes a dry run. The broker rejects a start before the log was created, so in that case this removes the start
+     * from the request.
+     */
     private JsonObject plan(String queue, Map<String, Object> request, @Nullable Duration age) {
         Map<String, Object> dryRun = new HashMap<>(request);
         dryRun.put("dryRun", true);

@@ -78,7 +78,10 @@ final class Session implements AutoCloseable {
         return new Semp(http(), vpn());
     }
 
-    /** Returns the connection. The first call prompts for what the options and the environment lack. */
+    /**
+     * Returns the connection. The first call prompts for credentials that the options and the environment do not
+     * provide.
+     */
     BrokerHttp http() {
         if (http == null) {
             String address = setting(url, "REPRISE_URL")

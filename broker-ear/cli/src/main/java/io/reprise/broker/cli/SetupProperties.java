@@ -15,13 +15,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads {@code reprise.properties} as people type it. Given the file directly, WildFly's CLI would keep a byte order mark and
- * trailing spaces, and drop backslashes. Errors never quote a value, because it may be a password.
+ * Reads a hand-edited {@code reprise.properties} file. Given the file directly, WildFly's CLI would keep a byte order
+ * mark and trailing spaces, and drop backslashes. Errors never quote a value, because it may be a password.
  */
 final class SetupProperties {
     private static final Pattern ENTRY = Pattern.compile("([^\\s=:]+)\\s*[=:][ \\t]*(.*)", Pattern.DOTALL);
 
-    /** What {@link Properties#store} writes, and so what a generated file contains. */
+    /** Matches the escapes that {@link Properties#store} writes, which generated files contain. */
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?:([\\\\:=#! ])|u(\\p{XDigit}{4}))");
 
     private final String fileName;

@@ -36,7 +36,9 @@ final class Terminal {
         this.console = console;
     }
 
-    /** Escapes control characters in JSON notation, so that names and payloads cannot command the terminal. */
+    /**
+     * Escapes control characters in JSON notation, so that names and payloads cannot inject terminal escape sequences.
+     */
     static String escape(String text) {
         return CONTROL.matcher(text)
                 .replaceAll(match -> Matcher.quoteReplacement(

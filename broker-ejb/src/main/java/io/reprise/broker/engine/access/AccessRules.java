@@ -20,20 +20,20 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one client may do on one VPN, worked out from the VPN's objects as they were. A user of the security domain that is no client
- * username of the VPN has the ACL profile {@code default} and no right on endpoints but what they give. Immutable but for what its topic
- * rules remember.
+ * One client's permissions in one VPN, computed from a snapshot of the VPN's configuration objects. A user without a
+ * client username in the VPN gets the ACL profile {@code default} and no permission override. Immutable, except for the
+ * caches in its topic rules.
  *
- * @param enabled whether its client username is
- * @param mayConnect whether it may from where it is
- * @param overridesPermissions whether it may use each endpoint as its owner
+ * @param enabled whether the client username is enabled
+ * @param mayConnect whether the client may connect from its address
+ * @param overridesPermissions whether the client has owner rights on every endpoint
  */
 record AccessRules(
         boolean enabled, boolean mayConnect, boolean overridesPermissions, TopicRule publish, TopicRule subscribe) {
-    /** SEMP's word for the client's own name in a level of an exception's topic. */
+    /** SEMP's placeholder for the client's username, usable as a level of an ACL topic exception. */
     static final String USERNAME_VARIABLE = "$client-username";
 
-    /** An administrator's. */
+    /** The rules for an administrator. */
     static final AccessRules UNRESTRICTED =
             new AccessRules(true, true, true, new TopicRule(true, List.of()), new TopicRule(true, List.of()));
 
@@ -66,7 +66,10 @@ record AccessRules(
         return ObjectKind.CLIENT_USERNAME.attributes().defaults().with(ClientUsernameAttributes.ENABLED, true);
     }
 
-    /** Of an object that is there, or of one that each VPN has, before it was made. */
+    /**
+     * Returns an object's settings. Falls back to the initial settings of a built-in object that has not been created
+     * yet, and then to the defaults.
+     */
     private static AttributeValues values(ObjectDirectory objects, ObjectName name) {
         @Nullable ObjectView known = objects.find(name);
         return known != null
@@ -94,7 +97,10 @@ record AccessRules(
         return new TopicRule(action == DefaultAction.ALLOW, filters);
     }
 
-    /** Null where the client's name would not be one literal level, or no topic is so long: there is no topic that it selects. */
+    /**
+     * Builds an exception's filter, substituting the username. Returns null if the filter can match no topic, because
+     * the username is not a single literal level or the result is too long.
+     */
     private static @Nullable TopicFilter filter(String text, String username) {
         String[] levels = text.split("/", -1);
         for (int level = 0; level < levels.length; level++) {
@@ -112,7 +118,10 @@ record AccessRules(
         }
     }
 
-    /** A first level that is reserved is no user's own: queues are addressed by it. */
+    /**
+     * Returns whether the username can stand as a literal level. It must not form a reserved first level, which would
+     * address queues.
+     */
     private static boolean isLiteral(String username, int level) {
         return !username.isEmpty()
                 && username.chars().noneMatch(c -> c == '/' || c == '*' || c == '>' || c == 0)

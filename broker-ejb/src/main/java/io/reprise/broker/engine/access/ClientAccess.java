@@ -13,8 +13,8 @@ import io.reprise.broker.model.topic.TopicName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one client does held against what it may, by the VPN's objects as they are at each time: what an administrator changes holds from
- * the next call on. Thread-safe.
+ * Checks one client's actions against the VPN's current access rules. A change of the rules applies from the next call.
+ * Thread-safe.
  */
 public final class ClientAccess {
     /** Allows everything, also in a disabled VPN. */
@@ -24,7 +24,7 @@ public final class ClientAccess {
     private final ClientIdentity client;
     private volatile @Nullable Known known;
 
-    /** Rules, and of what they were worked out. */
+    /** Computed rules, with the directory and the generation that they were computed from. */
     private record Known(ObjectDirectory objects, long generation, AccessRules rules) {}
 
     public ClientAccess(String vpn, ClientIdentity client) {
@@ -48,7 +48,10 @@ public final class ClientAccess {
         return last.rules;
     }
 
-    /** The right to publish what may be published by what there is now, to be taken before that is asked for each message. */
+    /**
+     * Captures the current configuration, so that the committer rechecks messages only if it has changed. Call this
+     * before checking the individual messages.
+     */
     public PublishRight publishRight(EndpointDirectory directory) {
         ObjectDirectory objects = directory.objects();
         long generation = objects.generation();
@@ -76,7 +79,10 @@ public final class ClientAccess {
         }
     }
 
-    /** @throws BrokerException {@code ACCESS_DENIED} if the client may do nothing here, {@code VPN_DOWN} if nobody may */
+    /**
+     * @throws BrokerException {@code ACCESS_DENIED} if the client may not connect, or {@code VPN_DOWN} if the VPN is
+     *     disabled
+     */
     public void requireConnect(EndpointDirectory directory) {
         connected(directory);
     }
@@ -104,7 +110,8 @@ public final class ClientAccess {
     }
 
     /**
-     * Who was told the name of a temporary queue or topic may answer to it, whatever the rules.
+     * Checks a send. Any client that may connect can send to a temporary queue or topic, so that replies work
+     * regardless of the ACL profile.
      *
      * @throws BrokerException {@code ACCESS_DENIED}
      */
@@ -139,7 +146,10 @@ public final class ClientAccess {
         }
     }
 
-    /** @throws BrokerException {@code ACCESS_DENIED} unless all topics that the filter selects are allowed */
+    /**
+     * @throws BrokerException {@code ACCESS_DENIED} unless the client may subscribe to every topic that the filter
+     *     matches
+     */
     public void requireSubscribe(EndpointDirectory directory, TopicFilter filter) {
         AccessRules rules = connected(directory);
         if (filter.text().startsWith(TopicName.RESERVED_PREFIX)) {
@@ -152,7 +162,10 @@ public final class ClientAccess {
         }
     }
 
-    /** Reserved topics carry what is sent to queues, so reading them would bypass endpoint permissions. No ACL profile allows it. */
+    /**
+     * Reserved topics carry the messages sent to queues, so reading them would bypass endpoint permissions. No ACL
+     * profile allows it.
+     */
     private void requireReserved(String text) {
         if (!client.administrator() && !TemporaryTopicNames.belongsTo(text, client.username())) {
             throw denied(
@@ -170,7 +183,10 @@ public final class ClientAccess {
         }
     }
 
-    /** @throws BrokerException {@code ACCESS_DENIED} unless the client owns the endpoint, or may do that with others' */
+    /**
+     * @throws BrokerException {@code ACCESS_DENIED} unless the client has owner rights, or the endpoint grants the
+     *     permission to other clients
+     */
     public void requirePermission(EndpointDirectory directory, EndpointConfig endpoint, Permission wanted) {
         if (!owns(directory, endpoint) && !endpoint.settings().permission().includes(wanted)) {
             throw denied(
@@ -180,7 +196,10 @@ public final class ClientAccess {
         }
     }
 
-    /** @throws BrokerException {@code ACCESS_DENIED} unless the client owns the endpoint, or may use each as its owner */
+    /**
+     * @throws BrokerException {@code ACCESS_DENIED} unless the client owns the endpoint, or has owner rights on all
+     *     endpoints
+     */
     public void requireOwner(EndpointDirectory directory, EndpointConfig endpoint) {
         if (!owns(directory, endpoint)) {
             throw denied(

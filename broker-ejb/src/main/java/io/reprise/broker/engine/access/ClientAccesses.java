@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The access of each client of one VPN, kept for its next call: who calls again and again, each time anew, would have his rules worked
- * out each time. Thread-safe.
+ * Caches the {@link ClientAccess} of each client of one VPN, so that its rules are not recomputed for every call.
+ * Thread-safe.
  */
 public final class ClientAccesses {
     private static final int MOST = 1_000;
@@ -19,7 +19,7 @@ public final class ClientAccesses {
         this.vpn = vpn;
     }
 
-    /** The access of a client; null stands for management calls. */
+    /** Returns the access checker for a client; null stands for a management call. */
     public ClientAccess of(@Nullable ClientIdentity client) {
         if (client == null) {
             return ClientAccess.MANAGEMENT;

@@ -7,19 +7,23 @@ import io.reprise.broker.model.topic.TopicName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The right by which messages were put in, asked again by the committer when it stores them: a change that was answered before holds for
- * them too. Costs a comparison while nothing has changed. Immutable.
+ * The authorisation under which messages were submitted. The committer rechecks it when it stores them, so that a
+ * completed change of the access rules also applies to queued messages. The check is only a comparison while the
+ * configuration is unchanged. Immutable.
  */
 public interface PublishRight {
-    /** Of who is bound by no rule. */
+    /** Allows every publish. */
     PublishRight UNBOUND = (now, topic) -> null;
 
-    /** Whose messages they are; {@code default} of who gave no user. */
+    /** Returns the publisher's username; {@code default} for a client without credentials. */
     default String username() {
         return ClientIdentity.DEFAULT_USERNAME;
     }
 
-    /** Why a message may not be published by it any more, null if it may. The committer's thread. */
+    /**
+     * Returns the reason why publishing to the topic is no longer allowed, or null if it still is. Called on the
+     * committer thread.
+     */
     @Nullable
     BrokerException refusal(EndpointDirectory now, TopicName topic);
 }

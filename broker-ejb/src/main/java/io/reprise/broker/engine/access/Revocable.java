@@ -1,10 +1,13 @@
 package io.reprise.broker.engine.access;
 
-/** What a client holds for longer than a call, and loses when it may not have it any more. Thread-safe. */
+/**
+ * A long-lived client resource, such as a flow or subscription, that is revoked when the client loses its permission.
+ * Thread-safe.
+ */
 public interface Revocable {
-    /** Whether nobody holds it any more. */
+    /** Returns whether the resource has ended, and so no longer needs checking. */
     boolean isOver();
 
-    /** Takes it away. */
+    /** Ends the resource because its client has lost the permission. */
     void revoke(String reason);
 }

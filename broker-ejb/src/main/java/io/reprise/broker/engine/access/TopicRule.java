@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * To which topics a client may publish, or subscribe: all or none, but some. Thread-safe; what it answered lately is kept.
+ * The topics that a client may publish or subscribe to: a default action, and exceptions to it. Thread-safe; recent
+ * results are cached.
  */
 final class TopicRule {
     private static final int KEPT_ANSWERS = 1_024;
@@ -18,16 +19,16 @@ final class TopicRule {
     private final Map<String, Boolean> answers = new ConcurrentHashMap<>();
 
     /**
-     * A rule.
+     * Creates a rule.
      *
-     * @param allowed what holds for topics that no exception selects; the opposite holds for the others
+     * @param allowedByDefault the result for topics that match no exception; the other topics get the opposite result
      */
     TopicRule(boolean allowed, List<TopicFilter> exceptions) {
         this.allowed = allowed;
         this.exceptions = List.copyOf(exceptions);
     }
 
-    /** Whether a topic may be used. */
+    /** Returns whether the topic is allowed. */
     boolean allows(TopicName topic) {
         if (exceptions.isEmpty()) {
             return allowed;
@@ -44,7 +45,7 @@ final class TopicRule {
         return answer;
     }
 
-    /** Whether all topics that a filter selects may be used. */
+    /** Returns whether every topic that the filter matches is allowed. */
     boolean allowsAll(TopicFilter filter) {
         return allowed
                 ? exceptions.stream().noneMatch(exception -> FilterRelation.meet(exception, filter))

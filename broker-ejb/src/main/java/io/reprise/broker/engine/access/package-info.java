@@ -1,4 +1,6 @@
-/** What a client may do on a VPN: its rules, worked out from the VPN's objects, and where they are held against what it does. */
+/**
+ * Access control: computes a client's permissions from the VPN's configuration, and checks its actions against them.
+ */
 @NullMarked
 package io.reprise.broker.engine.access;
 

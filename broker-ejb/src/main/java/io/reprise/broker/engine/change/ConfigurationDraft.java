@@ -26,9 +26,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A VPN's configuration as a change will leave it, while that is worked out: what there is, and over it what is different. Steps ask it
- * and put into it; what can be judged by the outcome alone is checked when all steps are done, so that their order does not matter.
- * Nothing of it is to be seen outside before {@link #plan} is written. Used once, by the committer's thread [LOG.md L6].
+ * A pending change of a VPN's configuration, held as an overlay on the current configuration. The steps of the change
+ * read and write the draft. Checks that depend on the final result run after all steps, so the order of the steps does
+ * not matter. No change is visible outside the draft until its {@link #plan} is written. An instance is used once, by
+ * the committer thread [LOG.md L6].
  */
 public final class ConfigurationDraft {
     private final String vpn;
@@ -56,7 +57,7 @@ public final class ConfigurationDraft {
         this.nextEndpointId = state.nextEndpointId();
     }
 
-    /** Over what a VPN is now. */
+    /** Creates a draft over a VPN's current configuration. */
     public static ConfigurationDraft of(VpnCore core, VpnState state) {
         return new ConfigurationDraft(
                 core.store().vpn(),
@@ -66,7 +67,10 @@ public final class ConfigurationDraft {
                 core.clock().millis());
     }
 
-    /** Over what a VPN begins with, for one that is not there yet; for its checks alone, on any thread. */
+    /**
+     * Creates a draft over the initial configuration of a VPN that does not exist yet. It serves only for validation,
+     * and may be used on any thread.
+     */
     public static ConfigurationDraft ofNewVpn(String vpn, InstantSource clock) {
         EndpointDirectory directory = new EndpointDirectory();
         long now = clock.millis();
@@ -83,7 +87,7 @@ public final class ConfigurationDraft {
         return new ConfigurationDraft(vpn, directory, new RoutingTable(), new VpnState(), now);
     }
 
-    /** Puts a change of one step to the committer and waits until it is on disk; what is refused is thrown. */
+    /** Runs a step on the committer, and waits until its change is on disk. Throws if the change is rejected. */
     public static void commit(VpnCore core, Consumer<ConfigurationDraft> step) {
         core.configure(state -> {
                     ConfigurationDraft draft = of(core, state);
@@ -94,7 +98,7 @@ public final class ConfigurationDraft {
                 .orThrow();
     }
 
-    /** The same, answered with what that change made, whatever others make of it meanwhile. */
+    /** Like {@link #commit}, but returns the step's result, which later changes by other callers do not affect. */
     public static <T> T committed(VpnCore core, Function<ConfigurationDraft, T> step) {
         AtomicReference<@Nullable T> made = new AtomicReference<>();
         commit(core, draft -> made.set(step.apply(draft)));
@@ -109,12 +113,12 @@ public final class ConfigurationDraft {
         return nowMillis;
     }
 
-    /** What there is on disk. */
+    /** Returns the committed configuration, without this draft's changes. */
     EndpointDirectory directory() {
         return directory;
     }
 
-    /** How many messages there are, and what state replays are in. */
+    /** Returns the VPN's runtime state, which has the message counts and replay states. */
     VpnState state() {
         return state;
     }
@@ -123,7 +127,10 @@ public final class ConfigurationDraft {
         return objects;
     }
 
-    /** The endpoint of that name as it will be; the default dead message queue has two. */
+    /**
+     * Returns an endpoint as it will be after the change, or null. Resolves the alias of the default dead message
+     * queue.
+     */
     @Nullable
     EndpointConfig endpoint(EndpointKind kind, String name) {
         boolean undelivered = kind == EndpointKind.QUEUE && name.equals(EndpointName.UNDELIVERED);
@@ -132,7 +139,7 @@ public final class ConfigurationDraft {
         return difference == null ? directory.byName(kind, name) : difference.after();
     }
 
-    /** What is on an endpoint that there is; null if nothing can be. */
+    /** Returns the runtime state of an endpoint; null if it has none, as for a new endpoint. */
     @Nullable
     EndpointState messages(EndpointConfig endpoint) {
         return state.endpoint(endpoint.id());
@@ -147,7 +154,10 @@ public final class ConfigurationDraft {
         endpoints.merge(key, new Difference<>(directory.byId(after.id()), after), (old, changed) -> old.to(after));
     }
 
-    /** It need not be in the directory: what an end has left is not. */
+    /**
+     * Removes an endpoint. It need not be in the directory, which omits temporary endpoints left over from an earlier
+     * ownership epoch.
+     */
     void remove(EndpointConfig gone) {
         endpoints.put(new EndpointKey(gone.kind(), gone.name()), new Difference<>(gone, null));
     }
@@ -169,12 +179,12 @@ public final class ConfigurationDraft {
         changedVpn = after;
     }
 
-    /** To be run when all steps are done; throws {@link BrokerException}. */
+    /** Adds a check that runs after all steps. The check throws {@link BrokerException} if it fails. */
     void check(Runnable check) {
         checks.add(check);
     }
 
-    /** What the outcome breaks of the rules; empty if nothing. */
+    /** Runs the deferred checks, and returns their failures. */
     List<BrokerException> problems() {
         List<BrokerException> problems = new ArrayList<>();
         List<Runnable> all = new ArrayList<>(checks);
@@ -203,7 +213,7 @@ public final class ConfigurationDraft {
         return endpoint == null ? 0 : endpoint.subscriptions().size();
     }
 
-    /** About how many rows it writes. */
+    /** Estimates the number of rows that the change writes. */
     int rows() {
         int rows = objects.rows();
         for (Difference<EndpointConfig> each : endpoints.values()) {
@@ -213,7 +223,7 @@ public final class ConfigurationDraft {
     }
 
     /**
-     * The change as it will be written.
+     * Returns the plan that writes and applies the change.
      *
      * @throws BrokerException the first of its {@link #problems}
      */

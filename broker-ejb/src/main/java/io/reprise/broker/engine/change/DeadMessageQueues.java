@@ -14,14 +14,17 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The rules for who is whose dead message queue [spec 1.4, 4.3]. Pure. */
+/** The rules for assigning dead message queues to endpoints. Stateless. */
 public final class DeadMessageQueues {
-    /** The name of the one that each VPN has. */
+    /** The name of the default dead message queue, which every VPN has. */
     public static final String DEFAULT = EndpointName.DEAD_MESSAGE_QUEUE.text();
 
     private DeadMessageQueues() {}
 
-    /** What the default one begins with: it takes and gives, and is nobody's origin. */
+    /**
+     * Returns the initial settings of the default dead message queue. Ingress and egress are enabled, and it has no
+     * dead message queue of its own.
+     */
     public static EndpointSettings defaultSettings() {
         return EndpointSettings.defaults(EndpointKind.QUEUE)
                 .with(EndpointAttributes.INGRESS_ENABLED, true)
@@ -38,11 +41,12 @@ public final class DeadMessageQueues {
     }
 
     /**
-     * Checks that an endpoint's dead message queue exists, and that dead messages never come back to where they were.
+     * Checks that an endpoint's dead message queue exists, and that dead message queues do not form a cycle.
      *
-     * @param queues those that there will be, by name
-     * @param before the settings it has had; null for a new one. A name that stays is not looked at: its queue may be gone by now
-     * @throws BrokerException {@code INVALID_PARAMETER}, naming what is wrong
+     * @param queues looks up a queue by name, as it will be after the change
+     * @param before the previous settings; null for a new endpoint. An unchanged target is not checked, because that
+     *     queue may have been deleted since
+     * @throws BrokerException {@code INVALID_PARAMETER} with the reason
      */
     static void check(
             Function<String, @Nullable EndpointConfig> queues,

@@ -3,10 +3,10 @@ package io.reprise.broker.engine.change;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object of the configuration before and after a change.
+ * A configuration object before and after a change.
  *
- * @param before as it is on disk; null if it is new
- * @param after null if it is deleted
+ * @param before the committed value; null if the object is new
+ * @param after the new value; null if the object is deleted
  */
 record Difference<T>(@Nullable T before, @Nullable T after) {
     Difference<T> to(@Nullable T other) {

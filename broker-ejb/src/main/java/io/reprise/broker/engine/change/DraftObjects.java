@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The objects of a VPN as a draft will leave them. The committer's thread. */
+/** A VPN's configuration objects with a draft's changes applied. Used only by the committer thread. */
 final class DraftObjects implements ObjectLookup {
     private final String vpn;
     private final ObjectDirectory directory;
@@ -46,7 +46,9 @@ final class DraftObjects implements ObjectLookup {
         return there.values();
     }
 
-    /** @param after null if it is deleted */
+    /**
+     * @param after the new value; null to delete the object
+     */
     void put(ObjectName name, @Nullable ObjectView after) {
         differences.merge(name, new Difference<>(directory.find(name), after), (old, changed) -> old.to(after));
     }
@@ -55,7 +57,7 @@ final class DraftObjects implements ObjectLookup {
         return differences.size();
     }
 
-    /** The change as it will be written. */
+    /** Returns the plan that writes and applies the changes. */
     ConfigurationPlan plan() {
         List<Difference<ObjectView>> all = List.copyOf(differences.values());
         return new ConfigurationPlan(

@@ -17,7 +17,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What it takes to create, change or delete one endpoint. The committer's thread. */
+/**
+ * Plans the creation, change or deletion of one endpoint: its log effects, database writes and in-memory updates. Used
+ * only by the committer thread.
+ */
 final class EndpointDifference {
     private final VpnCore core;
     private final String vpn;
@@ -67,7 +70,8 @@ final class EndpointDifference {
     private ConfigurationPlan change(EndpointConfig before, EndpointConfig after, VpnState state, long nowMillis) {
         List<TopicFilter> gone = without(before.subscriptions(), after.subscriptions());
         List<TopicFilter> come = without(after.subscriptions(), before.subscriptions());
-        // A queue's replay goes on with the subscriptions it began with; a topic endpoint is its topic [spec 2.4].
+        // A queue's replay continues with the subscriptions that it started with. Changing a topic endpoint's topic
+        // ends its replay.
         boolean topicModified = after.kind() == EndpointKind.TOPIC_ENDPOINT && !(gone.isEmpty() && come.isEmpty());
         List<Effect> effects =
                 topicModified ? ReplayEnds.topicModified(state.endpoint(after.id()), nowMillis) : List.of();

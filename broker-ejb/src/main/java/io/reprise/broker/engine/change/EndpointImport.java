@@ -18,7 +18,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The endpoints' part of an import. Temporary endpoints are not its business, and the dead message queue is never deleted. */
+/**
+ * Imports the endpoints of one VPN. It ignores temporary endpoints, and never deletes the default dead message queue.
+ */
 final class EndpointImport {
     private final ConfigurationDraft draft;
     private final VpnDefinition wanted;
@@ -110,7 +112,10 @@ final class EndpointImport {
         return differences;
     }
 
-    /** A topic endpoint is its topic: another is a change of it, and no second subscription. */
+    /**
+     * A topic endpoint has one topic, so a different topic in the document is a change rather than a second
+     * subscription.
+     */
     private static boolean hasOtherTopic(EndpointDefinition endpoint, EndpointConfig there) {
         return endpoint.kind() == EndpointKind.TOPIC_ENDPOINT
                 && there.subscriptions().size() == 1

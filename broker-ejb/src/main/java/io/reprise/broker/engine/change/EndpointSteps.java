@@ -16,8 +16,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What can be done to endpoints in a draft, each step refused by a {@link BrokerException} that leaves the draft as it was. The
- * committer's thread; settings are valid in themselves, see {@link #requireValid}.
+ * The operations on endpoints in a {@link ConfigurationDraft}. A rejected operation throws {@link BrokerException} and
+ * leaves the draft unchanged. Used only by the committer thread. Callers must first validate settings with {@link
+ * #requireValid}.
  */
 public final class EndpointSteps {
     private final ConfigurationDraft draft;
@@ -26,7 +27,7 @@ public final class EndpointSteps {
         this.draft = draft;
     }
 
-    /** What can be said of an endpoint's settings without knowing what there is; any thread. */
+    /** Runs the checks on an endpoint's name and settings that need no VPN state. Any thread may call it. */
     public static void requireValid(EndpointKind kind, String name, EndpointSettings settings) {
         EndpointName.of(name);
         requireSelector(settings);
@@ -86,7 +87,7 @@ public final class EndpointSteps {
         return draft.endpoint(EndpointKind.QUEUE, name);
     }
 
-    /** A topic endpoint is one topic under one subscriber's name [spec 1.4]. */
+    /** A topic endpoint has at most one subscription. */
     private static void refuseSecondTopic(EndpointKind kind, String name, Collection<TopicFilter> filters) {
         if (kind == EndpointKind.TOPIC_ENDPOINT && filters.size() > 1) {
             throw BrokerException.refused(
@@ -106,7 +107,7 @@ public final class EndpointSteps {
         return put(before.withSettings(settings));
     }
 
-    /** What is set aside and held back would come back to a queue of another kind. */
+    /** A replay's set-aside and held-back messages must not return to a queue of a different type. */
     private static void refuseDuringReplay(
             EndpointConfig before, EndpointSettings after, @Nullable EndpointState state) {
         boolean changesKind = after.isLastValueQueue() != before.settings().isLastValueQueue()
@@ -120,7 +121,10 @@ public final class EndpointSteps {
         }
     }
 
-    /** A last-value queue holds one message; which of several to keep is the administrator's to say, by a purge. */
+    /**
+     * A last-value queue holds one message. The broker does not choose which of several to keep, so the administrator
+     * must purge the queue first.
+     */
     private static void refuseFullLastValueQueue(
             EndpointConfig before, EndpointSettings after, @Nullable EndpointState state) {
         boolean becomesOne = after.isLastValueQueue() && !before.settings().isLastValueQueue();
@@ -139,7 +143,7 @@ public final class EndpointSteps {
         draft.remove(expected(kind, name, expectedVersion));
     }
 
-    /** Of those too that are not in the directory. */
+    /** Deletes the given endpoints, including any that are not in the directory. */
     public void delete(Collection<EndpointConfig> gone) {
         gone.forEach(draft::remove);
     }
@@ -171,7 +175,7 @@ public final class EndpointSteps {
         resubscribe(require(EndpointKind.QUEUE, queueName), new TreeSet<>(filters));
     }
 
-    /** Leaves it these subscriptions and no others. */
+    /** Replaces an endpoint's subscriptions. */
     void resubscribe(EndpointConfig before, TreeSet<TopicFilter> filters) {
         refuseSecondTopic(before.kind(), before.name(), filters);
         draft.put(before.withSubscriptions(List.copyOf(filters)));

@@ -6,11 +6,11 @@ import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 import java.util.TreeSet;
 
-/** What an import does to the subscriptions of an endpoint or the filters of a replay log. Stateless. */
+/** Imports the subscriptions of an endpoint or the filters of a replay log. Stateless. */
 final class FilterImport {
     private FilterImport() {}
 
-    /** Those there will be; what happens to each is noted. */
+    /** Returns the filters after the import, and adds the action on each filter to the plan. */
     static TreeSet<TopicFilter> outcome(
             String collection,
             String ownerLabel,

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The plan of an import as it is written down, and by that what becomes of what differs. One thread. */
+/**
+ * Collects the planned changes and the problems of one VPN's import, and applies the conflict policy. Not thread-safe.
+ */
 final class ImportNotes {
     private final String vpn;
     private final OnConflict onConflict;
@@ -26,10 +28,10 @@ final class ImportNotes {
     }
 
     /**
-     * What an entry of the plan is about.
+     * The object that a planned change applies to.
      *
-     * @param owner the name of the object it belongs to; empty if that is the VPN
-     * @param label for people
+     * @param owner the name of the parent object; empty if the parent is the VPN
+     * @param label names the object in error messages
      */
     record Subject(String collection, String owner, String name, String label) {}
 
@@ -46,7 +48,7 @@ final class ImportNotes {
         problems.add(new DefinitionProblem(code, "VPN '" + vpn + "': " + text));
     }
 
-    /** Does a step; what refuses it is a problem. */
+    /** Runs a step, and records its rejection as a problem. */
     void attempt(Runnable step) {
         try {
             step.run();
@@ -72,9 +74,11 @@ final class ImportNotes {
     }
 
     /**
-     * Notes what becomes of an object that exists and differs, and does it if it is changed.
+     * Plans the action for an existing object according to the conflict policy, and runs {@code change} if the object
+     * is to be changed.
      *
-     * @param untouched whether it is as the broker made it, and nobody has said anything about it yet
+     * @param hasInitialSettings whether the object still has the settings that the broker created it with; changing it
+     *     is then not a conflict
      */
     void differing(Subject subject, boolean untouched, List<AttributeChange> attributes, Runnable change) {
         if (attributes.isEmpty()) {

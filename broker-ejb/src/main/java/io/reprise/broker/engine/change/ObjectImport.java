@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The named objects' part of an import, whatever kinds there are. What each VPN has for ever is never deleted. */
+/** Imports a VPN's named configuration objects of all kinds. Built-in objects are never deleted. */
 final class ObjectImport {
     private static final String NOT_SHOWN = "(not shown)";
 
@@ -35,7 +35,7 @@ final class ObjectImport {
         this.steps = new ObjectSteps(draft);
     }
 
-    /** In the order of names owners come before what belongs to them. */
+    /** Relies on the objects being sorted by {@link ObjectName}, which puts parents before their children. */
     void run() {
         wanted.objects().forEach(this::bring);
         if (options.prune()) {
@@ -61,7 +61,7 @@ final class ObjectImport {
         return new Subject(name.kind().collection(), name.parent(), name.name(), name.label());
     }
 
-    /** What belonged to an object that is deleted is gone with it already. */
+    /** The object may already have been deleted with its parent. */
     private void delete(ObjectName name) {
         notes.note(subject(name), PlannedAction.DELETE);
         if (draft.objects().find(name) != null) {
@@ -85,7 +85,7 @@ final class ObjectImport {
                 () -> steps.change(name, target, -1));
     }
 
-    /** Secrets that the document does not give stay as they are: no export has them. */
+    /** Keeps the secrets that the document omits, because exports never contain them. */
     private static AttributeValues keepingSecrets(AttributeValues wanted, AttributeValues there) {
         Map<String, Object> given = wanted.toStoredMap();
         Map<String, Object> stored = there.toStoredMap();

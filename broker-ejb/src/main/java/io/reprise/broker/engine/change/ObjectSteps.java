@@ -9,8 +9,8 @@ import io.reprise.broker.model.settings.AttributeValues;
 import io.reprise.broker.model.settings.FirstVersion;
 
 /**
- * What can be done to a VPN's objects in a draft, each step refused by a {@link BrokerException} that leaves the draft as it was. The
- * committer's thread.
+ * The operations on a VPN's configuration objects in a {@link ConfigurationDraft}. A rejected operation throws {@link
+ * BrokerException} and leaves the draft unchanged. Used only by the committer thread.
  */
 public final class ObjectSteps {
     private final ConfigurationDraft draft;
@@ -40,7 +40,7 @@ public final class ObjectSteps {
         return object;
     }
 
-    /** Its name is one that its kind allows. */
+    /** Creates an object. The caller must have validated its name. */
     public ObjectView create(ObjectName name, AttributeValues values) {
         name.kind().parent().ifPresent(parent -> require(name.owner()));
         if (draft.objects().find(name) != null) {
@@ -56,7 +56,7 @@ public final class ObjectSteps {
         return object;
     }
 
-    /** What each VPN has and this one has not yet. */
+    /** Creates the built-in objects that this VPN does not have yet. */
     public void createPermanent() {
         ObjectReferences.permanent(draft.nowMillis()).stream()
                 .filter(object -> draft.objects().find(object.name()) == null)
@@ -67,7 +67,7 @@ public final class ObjectSteps {
         return put(expected(name, expectedVersion).with(values));
     }
 
-    /** With all that belongs to it. */
+    /** Deletes an object and its children. */
     public void delete(ObjectName name, long expectedVersion) {
         expected(name, expectedVersion);
         draft.check(() -> ObjectReferences.requireUnnamed(draft.objects(), name));

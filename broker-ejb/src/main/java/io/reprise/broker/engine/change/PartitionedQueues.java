@@ -8,11 +8,13 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** What a queue must be to have partitions [spec 1.4]. */
+/** Validates the settings of partitioned queues. */
 final class PartitionedQueues {
     private PartitionedQueues() {}
 
-    /** @throws BrokerException {@code INVALID_PARAMETER} if the other settings don't go with partitions */
+    /**
+     * @throws BrokerException {@code INVALID_PARAMETER} if the other settings are incompatible with partitioning
+     */
     static void check(String label, EndpointSettings settings) {
         if (settings.partitionCount() == 0) {
             return;
@@ -28,7 +30,10 @@ final class PartitionedQueues {
         }
     }
 
-    /** Messages have their partitions already: with others their keys would be on two. */
+    /**
+     * Stored messages are already assigned to partitions. After a change of the count, one key's messages could be in
+     * two partitions.
+     */
     static void refuseChangeWithMessages(EndpointConfig before, EndpointSettings after, @Nullable EndpointState on) {
         if (after.partitionCount() == before.settings().partitionCount() || on == null) {
             return;

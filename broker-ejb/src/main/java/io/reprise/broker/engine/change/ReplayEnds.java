@@ -10,14 +10,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a change of configuration ends replays with, as effects of its own entry [spec 2.4, LOG.md L6]. The committer's. */
+/**
+ * Creates the effects that fail the replays which a configuration change invalidates. They are stored in the change's
+ * own entry [LOG.md L6]. Used only by the committer thread.
+ */
 public final class ReplayEnds {
     private ReplayEnds() {}
 
     /**
-     * The replays that still need messages of the log up to an id.
+     * Returns the effects that fail the replays which still need messages that are being trimmed.
      *
-     * @param throughMsgId up to which all leave the log
+     * @param throughMsgId the last message id being trimmed
      */
     public static List<Effect> logModified(VpnState state, long throughMsgId, long nowMillis) {
         List<Effect> ends = new ArrayList<>();
@@ -31,7 +34,9 @@ public final class ReplayEnds {
         return ends;
     }
 
-    /** The one of a topic endpoint whose topic is changed; none if it has none that runs. */
+    /**
+     * Returns the effect that fails the replay of a topic endpoint whose topic changes; empty if no replay is running.
+     */
     public static List<Effect> topicModified(@Nullable EndpointState endpoint, long nowMillis) {
         return endpoint == null || !endpoint.replay().state().isRunning()
                 ? List.of()

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What it takes to create, change or delete a VPN's replay log, or to put another in its place. The committer's thread. */
+/** Plans the creation, change, deletion or replacement of a VPN's replay log. Used only by the committer thread. */
 final class ReplayLogDifference {
     private final String vpn;
     private final EndpointDirectory directory;
@@ -43,7 +43,7 @@ final class ReplayLogDifference {
                 : ReplayLogTrim.toQuota(state, after.settings().maxSpoolBytes());
     }
 
-    /** With what leaves the log the replays fail that still need it [spec 2.1]. */
+    /** Adds effects that fail the replays which still need the trimmed messages. */
     private static List<Effect> failing(List<Effect> trim, VpnState state, long nowMillis) {
         List<Effect> all = new ArrayList<>(trim);
         for (Effect effect : trim) {

@@ -12,7 +12,7 @@ import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 import java.util.TreeSet;
 
-/** The replay log's part of an import. The committer's thread. */
+/** Imports a VPN's replay log. Used only by the committer thread. */
 final class ReplayLogImport {
     private final ConfigurationDraft draft;
     private final VpnDefinition wanted;
@@ -28,7 +28,7 @@ final class ReplayLogImport {
         this.steps = new ReplayLogSteps(draft);
     }
 
-    /** A log that goes makes room for the one that comes. */
+    /** Prunes the existing log first, because a VPN can have only one. */
     void run() {
         ReplayLogConfig there = draft.replayLog();
         boolean isWanted = there != null

@@ -14,8 +14,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * What can be done to a VPN's replay log in a draft, each step refused by a {@link BrokerException} that leaves the draft as it was.
- * The committer's thread.
+ * The operations on a VPN's replay log in a {@link ConfigurationDraft}. A rejected operation throws {@link
+ * BrokerException} and leaves the draft unchanged. Used only by the committer thread.
  */
 public final class ReplayLogSteps {
     private final ConfigurationDraft draft;
@@ -24,7 +24,10 @@ public final class ReplayLogSteps {
         this.draft = draft;
     }
 
-    /** What can be said of a log without knowing what there is: without room nothing could be logged, and every publish would be refused. */
+    /**
+     * Runs the checks that need no VPN state. An enabled log needs a quota, because otherwise every publish would be
+     * rejected.
+     */
     public static void requireValid(String name, ReplayLogSettings settings) {
         ReplayLogName.of(name);
         boolean enabled = settings.ingressEnabled() || settings.egressEnabled();
@@ -70,7 +73,7 @@ public final class ReplayLogSteps {
         return after;
     }
 
-    /** A VPN has one log at most [spec 2.1]. */
+    /** A VPN has at most one replay log. */
     private void refuseSecond(String name) {
         ReplayLogConfig existing = draft.replayLog();
         if (existing == null) {
@@ -96,7 +99,7 @@ public final class ReplayLogSteps {
         draft.putReplayLog(null);
     }
 
-    /** What is in the log stays: a filter is about what is published from now on [spec 2.1]. */
+    /** Adds a filter. It applies only to later publishes, and does not affect logged messages. */
     public void addFilter(String name, TopicFilter filter) {
         ReplayLogConfig before = require(name);
         if (before.filters().filters().contains(filter)) {
@@ -119,7 +122,7 @@ public final class ReplayLogSteps {
         refilter(before, filters);
     }
 
-    /** Leaves it these filters and no others. */
+    /** Replaces the log's filters. */
     void refilter(ReplayLogConfig before, Collection<TopicFilter> filters) {
         draft.putReplayLog(before.withFilters(filters));
     }

@@ -11,11 +11,14 @@ import io.reprise.broker.model.object.ObjectKind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What is configured of a VPN, as definitions (spec 5.3). Stateless. */
+/** Exports a VPN's configuration as definitions. Stateless. */
 public final class VpnExport {
     private VpnExport() {}
 
-    /** As of one moment on the committer's thread; on others a change that is taken over just then may be seen in part. */
+    /**
+     * Returns a VPN's definition. On the committer thread the result is consistent; on other threads it may include
+     * part of a concurrent change.
+     */
     public static VpnDefinition of(String vpn, EndpointDirectory directory) {
         List<EndpointDefinition> endpoints = new ArrayList<>();
         for (EndpointKind kind : EndpointKind.values()) {

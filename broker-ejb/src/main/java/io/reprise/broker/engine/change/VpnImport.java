@@ -15,12 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The import of one VPN's definitions, worked out on a draft by the same steps that change one object: what is to be written is the
- * draft's {@link ConfigurationDraft#plan}, in one entry and one transaction. Planned on the committer's thread against what there is
- * then. Used once.
+ * Plans the import of one VPN's definitions on a draft, using the same steps as changes to single objects. The draft's
+ * {@link ConfigurationDraft#plan} then writes it in one log entry and one transaction. Planning runs on the committer
+ * thread, against the configuration at that time. An instance is used once.
  */
 public final class VpnImport {
-    /** So many rows are written in some seconds, for which the VPN takes nothing else; their entry is under 1 MB [LOG.md L4]. */
+    /** Writing this many rows blocks the VPN for a few seconds, and their log entry stays under 1 MB [LOG.md L4]. */
     public static final int MAX_ROWS = 30_000;
 
     private final ConfigurationDraft draft;
@@ -36,15 +36,15 @@ public final class VpnImport {
     }
 
     /**
-     * Works the import out.
+     * Plans the import, and applies its steps to the draft.
      *
-     * @param draft of that VPN; of no use after it if there are problems
+     * @param draft a draft of that VPN; discard it if the plan has problems
      */
     public static VpnImportPlan plan(ConfigurationDraft draft, VpnDefinition wanted, ImportOptions options) {
         return new VpnImport(draft, wanted, options).plan();
     }
 
-    /** What of a document is wrong in itself is found before, on the thread of whoever imports it. */
+    /** Returns the problems that can be found without VPN state. It runs before planning, on the caller's thread. */
     public static List<DefinitionProblem> problemsOf(VpnDefinition wanted) {
         List<DefinitionProblem> problems = new ArrayList<>();
         String vpn = "VPN '" + wanted.name() + "', ";

@@ -5,9 +5,9 @@ import io.reprise.broker.model.definition.PlannedChange;
 import java.util.List;
 
 /**
- * What the import of a document does to one VPN.
+ * The planned import of one VPN.
  *
- * @param changes object by object
- * @param problems why it can't be done; empty if it can
+ * @param changes one per object
+ * @param problems the reasons why the import cannot be applied; empty if it can
  */
 public record VpnImportPlan(List<PlannedChange> changes, List<DefinitionProblem> problems) {}

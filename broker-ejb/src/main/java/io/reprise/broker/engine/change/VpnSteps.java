@@ -9,7 +9,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.VpnSettings;
 import java.util.List;
 
-/** What can be done to a VPN's own settings in a draft. The committer's thread. */
+/** The operations on a VPN's own settings in a {@link ConfigurationDraft}. Used only by the committer thread. */
 public final class VpnSteps {
     private final ConfigurationDraft draft;
 
@@ -17,7 +17,7 @@ public final class VpnSteps {
         this.draft = draft;
     }
 
-    /** What is on the endpoints stays, whatever the new quota. */
+    /** Changes the settings. Lowering the quota does not remove stored messages. */
     public VpnConfig change(VpnSettings settings, long expectedVersion) {
         VpnConfig before = draft.vpnConfig();
         requireVersion(before, expectedVersion);

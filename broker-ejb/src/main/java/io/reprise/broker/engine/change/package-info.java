@@ -1,6 +1,6 @@
 /**
- * Changes of a VPN's configuration: worked out on a draft, checked as a whole, written with one entry. A change of one object and the
- * import of a document are made of the same steps.
+ * Changes to a VPN's configuration. A change is prepared on a draft, validated as a whole, and written with one log
+ * entry. Single-object changes and imports use the same steps.
  */
 @NullMarked
 package io.reprise.broker.engine.change;

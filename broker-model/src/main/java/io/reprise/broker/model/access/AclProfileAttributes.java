@@ -5,9 +5,9 @@ import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
 import io.reprise.broker.model.settings.SempDefaults;
 
-/** Every setting of an ACL profile (spec 5.4); {@code docs/object-settings.md} comes from here. */
+/** Declares the settings of an ACL profile. {@code docs/object-settings.md} is generated from this class. */
 public final class AclProfileAttributes {
-    /** All of them. */
+    /** All ACL profile attributes. */
     public static final AttributeList ALL = SempDefaults.listFor("ACL profile");
 
     public static final Attribute<DefaultAction> CONNECT = action(

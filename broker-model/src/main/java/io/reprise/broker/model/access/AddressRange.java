@@ -8,13 +8,17 @@ import java.net.UnknownHostException;
 import java.util.Arrays;
 
 /**
- * The addresses that begin with the same bits, as {@code 10.1.0.0/16} or {@code fd00::/8} writes them; one address alone without the
- * length. Never asks a name server. Immutable.
+ * A CIDR address range, such as {@code 10.1.0.0/16} or {@code fd00::/8}. Without a prefix length it is a single
+ * address. Never performs a DNS lookup. Immutable.
  *
- * @param text as given
+ * @param text the original text of the range
  */
 public record AddressRange(String text, byte[] start, int prefixBits) {
-    /** @throws BrokerException {@code INVALID_PARAMETER} if it is none */
+    /**
+     * Parses a range.
+     *
+     * @throws BrokerException {@code INVALID_PARAMETER} if the text is not an address or a CIDR range
+     */
     public static AddressRange of(String text) {
         int slash = text.indexOf('/');
         byte[] start = bytes(slash < 0 ? text : text.substring(0, slash), text);
@@ -62,7 +66,10 @@ public record AddressRange(String text, byte[] start, int prefixBits) {
                 "an IPv4 or IPv6 address, or a CIDR range such as 10.1.0.0/16");
     }
 
-    /** Whether an address lies in it, through whatever interface it was reached ({@code fe80::1%eth0}); one that is none does not. */
+    /**
+     * Returns whether the range contains an address, ignoring its scope id (as in {@code fe80::1%eth0}). Returns false
+     * for an invalid address.
+     */
     public boolean contains(String address) {
         byte[] given;
         int scope = address.indexOf('%');

@@ -5,9 +5,9 @@ import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
 import io.reprise.broker.model.settings.SempDefaults;
 
-/** Every setting of a client username (spec 5.4); {@code docs/object-settings.md} comes from here. */
+/** Declares the settings of a client username. {@code docs/object-settings.md} is generated from this class. */
 public final class ClientUsernameAttributes {
-    /** All of them. */
+    /** All client username attributes. */
     public static final AttributeList ALL = SempDefaults.listFor("client username");
 
     public static final Attribute<String> ACL_PROFILE = ALL.declare(

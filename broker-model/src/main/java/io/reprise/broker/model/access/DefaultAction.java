@@ -1,6 +1,6 @@
 package io.reprise.broker.model.access;
 
-/** What an ACL profile says of whatever none of its exceptions names. */
+/** The action that an ACL profile applies when none of its exceptions matches. */
 public enum DefaultAction {
     ALLOW("allow"),
     DISALLOW("disallow");
@@ -11,7 +11,7 @@ public enum DefaultAction {
         this.word = word;
     }
 
-    /** SEMP's word for it. */
+    /** Returns the value used in the management API. */
     public String word() {
         return word;
     }

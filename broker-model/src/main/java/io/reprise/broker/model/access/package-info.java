@@ -1,4 +1,4 @@
-/** Who works with a VPN, and what its access rules are made of (spec 5.4). */
+/** Client identities, authentication, and the settings of ACL profiles and client usernames. */
 @NullMarked
 package io.reprise.broker.model.access;
 

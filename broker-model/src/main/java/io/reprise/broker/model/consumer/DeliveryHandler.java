@@ -25,7 +25,10 @@ public interface DeliveryHandler {
     /** There is credit, but no message is available. */
     default void onIdle() {}
 
-    /** Whether a client's receive has timed out. A selector's long search is then interrupted by {@link #onIdle}. */
+    /**
+     * Returns whether a client's receive has timed out. A selector's long search is then interrupted by {@link
+     * #onIdle}.
+     */
     default boolean isOverdue() {
         return false;
     }

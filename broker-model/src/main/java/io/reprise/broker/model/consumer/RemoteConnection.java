@@ -18,10 +18,16 @@ public interface RemoteConnection extends AutoCloseable {
      */
     RemoteReceiver attach(Flow flow, DeliveryHandler handler);
 
-    /** The connection broke without an orderly close. Closes all receivers; their open deliveries return doubted. */
+    /**
+     * Reports that the connection broke without an orderly close. Closes all receivers; their open deliveries are
+     * requeued and marked as {@linkplain io.reprise.broker.model.delivery.Delivery#doubted doubted}.
+     */
     void lost();
 
-    /** The broker drops a healthy client, for example at shutdown. As {@link #lost}, but no open delivery is struck or counted. */
+    /**
+     * Drops a healthy client, for example at shutdown. Works like {@link #lost}, but no open delivery is blamed for the
+     * loss or counted as an attempt.
+     */
     void abort();
 
     /** The connection closed in an orderly way. Closes all receivers. Only the first way of ending a connection has an effect. */

@@ -17,10 +17,11 @@ import org.jspecify.annotations.Nullable;
 public interface RemoteReceiver extends Receiver {
 
     /**
-     * The consumer accepted the delivery in an unfinished transaction. To commit, acknowledge it in a work unit; to roll back, settle it
-     * with {@link Outcome#FAIL}. Both work after this receiver has closed. It fails if the connection ends first.
+     * Records that the consumer accepted the delivery in an unfinished transaction. To commit, acknowledge it in a work
+     * unit; to roll back, settle it with {@link Outcome#FAIL}. Both work after this receiver has closed. The delivery
+     * fails if the connection ends first.
      *
-     * @return what to acknowledge, without its content; null if nothing needs acknowledging
+     * @return the delivery to acknowledge, without its content; null if nothing needs acknowledging
      */
     @Nullable
     Delivery enlist(long token);

@@ -1,10 +1,10 @@
 package io.reprise.broker.model.definition;
 
 /**
- * An attribute that differs.
+ * An attribute whose current value differs from the document's.
  *
- * @param name as in the management API
- * @param from what it is, as JSON: Boolean, Long, String
- * @param to what the document says
+ * @param name the attribute's name in the management API
+ * @param from the current JSON value: Boolean, Long or String
+ * @param to the value in the document
  */
 public record AttributeChange(String name, Object from, Object to) {}

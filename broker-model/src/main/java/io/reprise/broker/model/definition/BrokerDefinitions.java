@@ -2,23 +2,29 @@ package io.reprise.broker.model.definition;
 
 import java.util.List;
 
-/** Export and import of a broker's definitions (spec 5.3). Thread-safe; blocks for the committers of the VPNs. */
+/**
+ * Exports and imports a broker's definitions; see docs/definitions.md. Thread-safe; calls block on the VPNs'
+ * committers.
+ */
 public interface BrokerDefinitions {
     /**
-     * What is configured of VPNs, each as of one moment.
+     * Returns the configuration of the given VPNs. Each VPN is read as one consistent snapshot.
      *
-     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}, or a VPN is not served here
+     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}, or if this server does not serve one of
+     *     the VPNs
      */
     Definitions export(List<String> vpnNames);
 
     /**
-     * Imports a document. It is planned for all its VPNs first; with a problem anywhere nothing is done. Then each VPN is changed in one
-     * transaction, one after the other: what ends it in between leaves those before it changed, and the same import again does the rest.
+     * Imports a document. The import is first planned for all VPNs, and changes nothing if the plan has a problem. The
+     * VPNs are then changed one after another, each in its own transaction. After a failure the earlier VPNs stay
+     * changed, and repeating the import completes it.
      *
-     * @return the plan, with all problems there are, those of the document too ({@code VERSION_CONFLICT} if there is something else than
-     *     was expected); not applied if there is one
-     * @throws io.reprise.broker.model.error.BrokerException a VPN is not served here, its change could not be written, or {@code
-     *     VERSION_CONFLICT}, it was changed after it was planned. It says which VPNs are changed already; none if it says nothing
+     * @return the plan with all problems, including those of the document and {@code VERSION_CONFLICT} if the
+     *     configuration is not the expected one. A plan with problems is not applied
+     * @throws io.reprise.broker.model.error.BrokerException if this server does not serve a VPN or a change could not
+     *     be written, or {@code VERSION_CONFLICT} if a VPN changed after planning. The message lists any VPNs that were
+     *     already changed
      */
     ImportPlan importDocument(DefinitionsDocument document, ImportOptions options);
 }

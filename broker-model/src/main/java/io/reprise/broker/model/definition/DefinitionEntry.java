@@ -12,7 +12,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One JSON object of a document while it is read: what was taken out of it is known, what is left at the end is not. One thread. */
+/**
+ * A JSON object of a definitions document during parsing. The {@code take} methods remove the known attributes, so any
+ * that remain at the end are unknown. Not thread-safe.
+ */
 final class DefinitionEntry {
     private final String where;
     private final Map<String, @Nullable Object> rest;
@@ -20,8 +23,8 @@ final class DefinitionEntry {
     private boolean sound = true;
 
     /**
-     * @param where for people, e.g. {@code queue 'orders' of VPN 'default'}
-     * @param problems of the whole document
+     * @param location describes the object in error messages, e.g. {@code queue 'orders' of VPN 'default'}
+     * @param problems collects the problems of the whole document
      */
     DefinitionEntry(String where, Map<?, ?> json, List<DefinitionProblem> problems) {
         this.where = where;
@@ -30,7 +33,7 @@ final class DefinitionEntry {
         json.forEach((name, value) -> rest.put(String.valueOf(name), value));
     }
 
-    /** Whether nothing was wrong with it so far. */
+    /** Returns whether no problem has been recorded for this entry. */
     boolean isSound() {
         return sound;
     }
@@ -40,7 +43,7 @@ final class DefinitionEntry {
         problems.add(new DefinitionProblem(code, where + ": " + text));
     }
 
-    /** Keeps what a check refuses. */
+    /** Runs a validation, and records its exception as a problem. */
     void check(Runnable check) {
         try {
             check.run();
@@ -54,7 +57,7 @@ final class DefinitionEntry {
         return rest.remove(attribute);
     }
 
-    /** The name that this entry has; null, and a problem, if it has none that the rule lets through. */
+    /** Removes and returns the entry's name. Records a problem and returns null if the name is missing or invalid. */
     @Nullable
     String takeName(String attribute, Consumer<String> rule) {
         Object value = rest.remove(attribute);
@@ -72,7 +75,7 @@ final class DefinitionEntry {
         return sound ? name : null;
     }
 
-    /** The entries of a list; none if it is not there. */
+    /** Removes a list attribute and returns its entries; empty if the attribute is absent. */
     List<DefinitionEntry> takeList(String attribute) {
         Object value = rest.remove(attribute);
         List<DefinitionEntry> entries = new ArrayList<>();
@@ -95,12 +98,12 @@ final class DefinitionEntry {
         return entries;
     }
 
-    /** The same entry, now that it is known what it is. */
+    /** Returns a copy of this entry with a more specific location, for use once its name is known. */
     DefinitionEntry at(String label) {
         return new DefinitionEntry(label, rest, problems);
     }
 
-    /** The settings that the rest of it makes of the defaults; null, and problems, if it can't. */
+    /** Reads the remaining attributes as settings. Records the problems and returns null if they are invalid. */
     <S> @Nullable S takeSettings(Function<Map<String, @Nullable Object>, S> reader) {
         try {
             return reader.apply(rest);
@@ -110,7 +113,7 @@ final class DefinitionEntry {
         }
     }
 
-    /** There is nothing else to be said. */
+    /** Records a problem for each remaining attribute, because it is unknown. */
     void refuseRest() {
         rest.forEach((name, value) -> problem(
                 ErrorCode.INVALID_PARAMETER,

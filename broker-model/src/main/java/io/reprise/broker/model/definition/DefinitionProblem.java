@@ -3,8 +3,8 @@ package io.reprise.broker.model.definition;
 import io.reprise.broker.model.error.ErrorCode;
 
 /**
- * Why a document can't be imported.
+ * A reason why a document cannot be imported.
  *
- * @param text for people, with the VPN and the object
+ * @param text a readable description that names the VPN and the object
  */
 public record DefinitionProblem(ErrorCode code, String text) {}

@@ -3,14 +3,14 @@ package io.reprise.broker.model.definition;
 import java.util.List;
 
 /**
- * The configuration of VPNs (spec 5.3).
+ * The configuration of one or more VPNs; see docs/definitions.md.
  *
- * @param vpns in the order of names
+ * @param vpns sorted by name
  */
 public record Definitions(List<VpnDefinition> vpns) {
-    /** The version of the document's form. */
+    /** The version of the document format. */
     public static final long VERSION = 1;
 
-    /** The largest document that is read, bytes. */
+    /** The maximum size of a document. */
     public static final int MAX_BYTES = 8 << 20;
 }

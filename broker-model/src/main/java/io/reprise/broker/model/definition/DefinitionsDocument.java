@@ -3,8 +3,8 @@ package io.reprise.broker.model.definition;
 import java.util.List;
 
 /**
- * A document as it was read: what could be, and what is wrong with the rest. It is imported only if nothing is.
+ * A parsed definitions document and its problems. It can be imported only if it has no problems.
  *
- * @param readable without the entries that could not be read
+ * @param readable the definitions without the invalid entries
  */
 public record DefinitionsDocument(Definitions readable, List<DefinitionProblem> problems) {}

@@ -24,8 +24,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a document as strictly as the management API reads its objects; attributes that it does not give have their defaults. All that
- * is wrong with it is found, but for names of VPNs: whoever makes one checks its name. Used once, by one thread.
+ * Parses a definitions document with the same strict rules as the management API. Omitted attributes get their
+ * defaults. It reports all problems except invalid VPN names, which are checked when a VPN is created. An instance is
+ * used once, by one thread.
  */
 public final class DefinitionsReader {
     private final List<DefinitionProblem> problems = new ArrayList<>();
@@ -34,16 +35,16 @@ public final class DefinitionsReader {
     private DefinitionsReader() {}
 
     /**
-     * Reads a document.
+     * Parses a document from UTF-8 JSON.
      *
-     * @param what the text is, for people
-     * @throws BrokerException {@code PARSE_ERROR} if it is no JSON object
+     * @param source describes the input in error messages
+     * @throws BrokerException {@code PARSE_ERROR} if the input is not a JSON object
      */
     public static DefinitionsDocument read(byte[] utf8, String what) {
         return read(StrictJson.toMap(StrictJson.parse(utf8, what)));
     }
 
-    /** Reads a document that is plain values: Boolean, Number, String, null, lists and maps of these. */
+    /** Reads a document from plain Java values: Boolean, Number, String, null, and lists and maps of these. */
     public static DefinitionsDocument read(Map<String, ? extends @Nullable Object> json) {
         return new DefinitionsReader().document(json);
     }
@@ -118,7 +119,7 @@ public final class DefinitionsReader {
         return settings == null || !entry.isSound() ? null : new EndpointDefinition(kind, name, settings, filters);
     }
 
-    /** The broker's own are not to be made, but for the dead message queue, which is there. */
+    /** Rejects reserved names, except that of the default dead message queue, which always exists. */
     private static void requireEndpointName(EndpointKind kind, String text) {
         if (kind != EndpointKind.QUEUE || !text.equals(EndpointName.DEAD_MESSAGE_QUEUE.text())) {
             EndpointName.ofNew(text);

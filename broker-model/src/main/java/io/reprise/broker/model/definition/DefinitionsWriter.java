@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Definitions as a document: the same ones are always the same document. Of settings it has those that differ from the default, in the
- * declared order. Stateless.
+ * Converts definitions to a document. Equal definitions always give the same document. Only settings that differ from
+ * their defaults are written, in declaration order. Stateless.
  */
 public final class DefinitionsWriter {
     private DefinitionsWriter() {}
 
-    /** As plain values: Boolean, Long, String, lists and maps of these. */
+    /** Returns the document as plain Java values: Boolean, Long, String, and lists and maps of these. */
     public static Map<String, Object> toMap(Definitions definitions) {
         Map<String, Object> document = new LinkedHashMap<>();
         document.put(DefinitionNames.VERSION, Definitions.VERSION);

@@ -6,9 +6,9 @@ import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 
 /**
- * An endpoint as a document has it.
+ * An endpoint in a definitions document.
  *
- * @param subscriptions sorted, none twice
+ * @param subscriptions sorted, without duplicates
  */
 public record EndpointDefinition(
         EndpointKind kind, String name, EndpointSettings settings, List<TopicFilter> subscriptions) {}

@@ -3,16 +3,16 @@ package io.reprise.broker.model.definition;
 import java.util.Optional;
 
 /**
- * How a document is imported.
+ * The options of an import.
  *
- * @param dryRun whether it is only planned
- * @param prune whether what is not in the document is deleted, in the VPNs that it names
- * @param pruneMessages whether that may take endpoints and a replay log with messages
- * @param expected what there must still be, of the VPNs that it names; empty for whatever there is
+ * @param dryRun whether to plan the import without applying it
+ * @param prune whether to delete objects that the document omits, in the VPNs that it names
+ * @param pruneMessages whether pruning may delete endpoints and replay logs that hold messages
+ * @param expected the configuration that the document's VPNs must still have; empty to skip this check
  */
 public record ImportOptions(
         boolean dryRun, boolean prune, boolean pruneMessages, OnConflict onConflict, Optional<Definitions> expected) {
-    /** What is there stays, and what differs is decided so. */
+    /** Returns options that apply the import without pruning, and resolve conflicts as given. */
     public static ImportOptions of(OnConflict onConflict) {
         return new ImportOptions(false, false, false, onConflict, Optional.empty());
     }

@@ -3,10 +3,10 @@ package io.reprise.broker.model.definition;
 import java.util.List;
 
 /**
- * What an import does, or would do.
+ * The changes that an import made, or would make.
  *
- * @param applied whether it is done, durably
- * @param changes object by object, VPN by VPN
- * @param problems why it is not done; empty if it is, or would be
+ * @param applied whether the changes have been stored durably
+ * @param changes one per object, grouped by VPN
+ * @param problems the reasons why the import cannot be applied; empty if it can
  */
 public record ImportPlan(boolean applied, List<PlannedChange> changes, List<DefinitionProblem> problems) {}

@@ -3,5 +3,5 @@ package io.reprise.broker.model.definition;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.settings.AttributeValues;
 
-/** An object of a VPN as a document has it. */
+/** A configuration object of a VPN, such as an ACL profile, in a definitions document. */
 public record ObjectDefinition(ObjectName name, AttributeValues values) {}

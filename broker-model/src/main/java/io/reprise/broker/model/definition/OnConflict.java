@@ -2,16 +2,16 @@ package io.reprise.broker.model.definition;
 
 import java.util.Locale;
 
-/** What happens to an object that exists with other settings than the document gives it. */
+/** How an import treats an existing object whose settings differ from the document's. */
 public enum OnConflict {
-    /** It is a problem, and nothing is imported. */
+    /** Reports a problem, and imports nothing. */
     FAIL,
-    /** It gets those of the document. */
+    /** Applies the document's settings. */
     REPLACE,
-    /** It stays as it is. */
+    /** Leaves the object unchanged. */
     KEEP;
 
-    /** As parameters and settings spell it. */
+    /** Returns the value used in request parameters and settings. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

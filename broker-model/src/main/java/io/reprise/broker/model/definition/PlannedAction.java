@@ -2,19 +2,19 @@ package io.reprise.broker.model.definition;
 
 import java.util.Locale;
 
-/** What an import does to one object. */
+/** The action that an import takes on one object. */
 public enum PlannedAction {
     CREATE,
     CHANGE,
     DELETE,
-    /** It is as the document has it. */
+    /** The object already matches the document. */
     UNCHANGED,
-    /** It differs from the document, and stays. */
+    /** The object differs from the document, and is left unchanged. */
     KEEP,
-    /** It differs from the document, which is a problem. */
+    /** The object differs from the document, which prevents the import. */
     CONFLICT;
 
-    /** As answers spell it. */
+    /** Returns the value used in API responses. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -3,13 +3,13 @@ package io.reprise.broker.model.definition;
 import java.util.List;
 
 /**
- * What an import does to one object.
+ * The change that an import makes to one object.
  *
- * @param vpn the VPN it is in
- * @param collection the segment of paths that it is under, e.g. {@code queues}
- * @param owner the name of the object it belongs to; empty if that is the VPN
- * @param attributes that differ; those of an object that is created are the document's
- * @param messages how many go with it when it is deleted
+ * @param vpn the name of the object's VPN
+ * @param collection the path segment of the object's collection, e.g. {@code queues}
+ * @param owner the name of the parent object; empty if the parent is the VPN
+ * @param attributes the attributes that differ; those of a new object are taken from the document
+ * @param messages the number of messages that are deleted with the object
  */
 public record PlannedChange(
         String vpn,

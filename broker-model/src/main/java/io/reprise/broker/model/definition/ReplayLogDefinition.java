@@ -5,8 +5,8 @@ import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 
 /**
- * A replay log as a document has it.
+ * A replay log in a definitions document.
  *
- * @param filters sorted, none twice
+ * @param filters sorted, without duplicates
  */
 public record ReplayLogDefinition(String name, ReplayLogSettings settings, List<TopicFilter> filters) {}

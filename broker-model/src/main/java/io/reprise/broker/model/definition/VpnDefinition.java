@@ -4,11 +4,11 @@ import io.reprise.broker.model.management.VpnSettings;
 import java.util.List;
 
 /**
- * All that is configured of a VPN: no messages, no figures, no secrets, nothing that goes with its owner.
+ * The configuration of one VPN. It excludes messages, statistics, secrets and temporary endpoints.
  *
- * @param endpoints queues first, each kind in the order of names; no temporary ones
- * @param replayLogs one at most where this is a VPN as it is; a document may have more, and is refused
- * @param objects in their order
+ * @param endpoints queues first, then topic endpoints, each sorted by name
+ * @param replayLogs at most one in an export; a document with more is rejected
+ * @param objects sorted by {@code ObjectName}
  */
 public record VpnDefinition(
         String name,

@@ -1,4 +1,7 @@
-/** The configuration of VPNs as one document: what it says, how it is read, and what an import of it does (spec 5.3). */
+/**
+ * The definitions document, which holds the configuration of VPNs: its model, reader, writer and import plan. See
+ * docs/definitions.md.
+ */
 @NullMarked
 package io.reprise.broker.model.definition;
 

@@ -7,18 +7,20 @@ import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 
 /**
- * Who wants to consume what, and how. One bind is one <em>flow</em> [spec 1.4]: the unit of exclusivity, of the bind count and of
- * the unacknowledged limit.
+ * A consumer's request to bind to an endpoint. Each bind creates one <em>flow</em>. Exclusive access, the bind count
+ * and the limit on unacknowledged messages apply per flow.
  *
  * @param kind queue or topic endpoint
- * @param endpointName its name
- * @param clientName who, for people: shown to administrators
- * @param selector which messages, as in Jakarta Messaging 3.1 §3.8; empty for all
- * @param prefetch how many messages may be sent ahead to each of its sessions; inherits from the endpoint
- * @param redelivery what it wants for its own failures
- * @param topics what it subscribes to by this bind: it needs the right to, as long as it is bound; empty for who takes what is there
- * @param clientSession a unique id of the client's session, if that can settle messages after closing their consumer; otherwise empty. On
- *     an exclusive endpoint a flow waits for the unsettled messages of other flows, unless they have the same id
+ * @param endpointName the endpoint's name
+ * @param clientName the name shown to administrators
+ * @param selector a message selector [Jakarta Messaging 3.1 §3.8]; empty for all messages
+ * @param prefetch the prefetch of each of the flow's sessions; can inherit the endpoint's setting
+ * @param redelivery overrides the endpoint's redelivery settings for this consumer's failures
+ * @param topics the topic filters that the client subscribes to through this bind, which it must be permitted to use
+ *     while it is bound; empty if it only consumes from the endpoint
+ * @param clientSession a unique id of the client's session, if that can settle messages after closing their consumer;
+ *     otherwise empty. On an exclusive endpoint a flow waits for the unsettled messages of other flows, unless they
+ *     have the same id
  */
 public record BindRequest(
         EndpointKind kind,
@@ -29,7 +31,7 @@ public record BindRequest(
         RedeliveryOverride redelivery,
         List<TopicFilter> topics,
         String clientSession) {
-    /** For a consumer that shares no session with others. */
+    /** Creates a request for a consumer that shares no session with others. */
     public BindRequest(
             EndpointKind kind,
             String endpointName,
@@ -41,7 +43,7 @@ public record BindRequest(
         this(kind, endpointName, clientName, selector, prefetch, redelivery, topics, "");
     }
 
-    /** For a consumer of what is there. */
+    /** Creates a request for a consumer that subscribes to no topics. */
     public BindRequest(
             EndpointKind kind,
             String endpointName,
@@ -52,7 +54,7 @@ public record BindRequest(
         this(kind, endpointName, clientName, selector, prefetch, redelivery, List.of());
     }
 
-    /** For a consumer of all messages, with the endpoint's settings. */
+    /** Creates a request without a selector that uses the endpoint's settings. */
     public BindRequest(EndpointKind kind, String endpointName, String clientName) {
         this(kind, endpointName, clientName, "", Prefetch.INHERIT, RedeliveryOverride.NONE);
     }

@@ -3,15 +3,16 @@ package io.reprise.broker.model.delivery;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A walk over what is on an endpoint, in the order of delivery, that changes nothing [spec 4.3]: no message is taken, counted or kept
- * from anybody. It shows those in flight too, and may or may not show what comes or goes meanwhile. One thread at a time.
+ * A read-only cursor over an endpoint's messages, in delivery order. Browsing does not consume, count or lock messages.
+ * It includes messages in flight, and may or may not reflect concurrent changes. One thread at a time may use it.
  */
 public interface Browse {
     /**
-     * The next message.
+     * Returns the next message.
      *
-     * @return null if there is none any more; asked again, what has come since
-     * @throws io.reprise.broker.model.error.BrokerException if the database is away or the VPN is not served; to be asked again
+     * @return null at the end; a later call returns messages that have arrived since
+     * @throws io.reprise.broker.model.error.BrokerException if the database is unavailable or the VPN is not served;
+     *     the call can be retried
      */
     @Nullable
     StoredMessage next();

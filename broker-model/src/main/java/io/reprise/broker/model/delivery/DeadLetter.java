@@ -1,11 +1,11 @@
 package io.reprise.broker.model.delivery;
 
 /**
- * What a message on a dead message queue says of its first death [spec 4.3]; topic, original id and time of publishing are the
- * message's own.
+ * Records when and why a message was first dead-lettered. The topic, original id and publish time remain part of the
+ * message.
  *
- * @param endpointName the endpoint it died on
- * @param timeMillis when, milliseconds of the epoch
- * @param deliveryCount how often it had been delivered there
+ * @param endpointName the source endpoint
+ * @param timeMillis when the message was dead-lettered, in Unix milliseconds
+ * @param deliveryCount the number of deliveries from the source endpoint
  */
 public record DeadLetter(DeathReason reason, String endpointName, long timeMillis, int deliveryCount) {}

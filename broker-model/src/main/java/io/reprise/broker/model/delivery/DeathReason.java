@@ -1,14 +1,14 @@
 package io.reprise.broker.model.delivery;
 
-/** Why a message went to a dead message queue [spec 4.3]. The ordinals are stored; the texts are what a consumer reads. */
+/** The reason why a message was dead-lettered. The ordinals are stored, so do not reorder the constants. */
 public enum DeathReason {
-    /** It was delivered as often as it may be. */
+    /** The message reached its delivery limit. */
     REDELIVERY("redelivery"),
-    /** Its time to live ended. */
+    /** Its time to live expired. */
     TTL("ttl"),
-    /** There was no room, and it was the oldest. */
+    /** It was the oldest message on a full endpoint. */
     OVERFLOW("overflow"),
-    /** An administrator said so. */
+    /** An administrator moved it. */
     ADMIN("admin"),
     /** Its consumer rejected it. */
     REJECTED("rejected"),
@@ -21,7 +21,7 @@ public enum DeathReason {
         this.text = text;
     }
 
-    /** As a consumer and the management API read it. */
+    /** Returns the value shown to consumers and in the management API. */
     public String text() {
         return text;
     }

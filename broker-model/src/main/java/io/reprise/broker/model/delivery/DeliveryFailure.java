@@ -17,7 +17,7 @@ public record DeliveryFailure(String exceptionClass, String message) {
         message = storable(message, MAX_MESSAGE_CHARACTERS);
     }
 
-    /** An upper bound on its size in a log entry. */
+    /** Returns an upper bound on its size in a log entry. */
     public int maxStoredBytes() {
         return 4 + 3 * (exceptionClass.length() + message.length());
     }

@@ -13,27 +13,28 @@ import org.jspecify.annotations.Nullable;
 @Deprecated
 public interface DeliverySession extends AutoCloseable {
     /**
-     * The next message, in order; waits up to {@code timeout} for one.
+     * Returns the next message, waiting up to {@code timeout} for one.
      *
-     * @return null if none came, the flow closed or was ended, or the thread was interrupted (the interrupt is kept)
+     * @return null on timeout, if the flow has closed or ended, or if the thread was interrupted (the interrupt status
+     *     is kept)
      */
     @Nullable
     Delivery receive(Duration timeout);
 
-    /** The next message if one is there. */
+    /** Returns the next message without waiting, or null if none is available. */
     @Nullable
     Delivery receiveNow();
 
     /**
-     * As {@link #receive}, but what it returns is only taken: nobody has seen it, and it is not counted, before {@link #present}. For
-     * whoever has things to do between the two, as a transaction to begin, in which the broker may die.
+     * Like {@link #receive}, but does not present the message, so no attempt is counted until {@link #present}. Use it
+     * when work such as beginning a transaction comes first, because a broker crash during that work should not count.
      */
     @Nullable
     default Delivery take(Duration timeout) {
         return receive(timeout);
     }
 
-    /** The next message if one is there, taken only. */
+    /** Like {@link #take}, but does not wait. */
     @Nullable
     default Delivery takeNow() {
         return receiveNow();
@@ -45,18 +46,21 @@ public interface DeliverySession extends AutoCloseable {
     }
 
     /**
-     * Application code gets a message that was taken, now: from here on it is <em>presented</em>. May wait for the log.
+     * Marks a taken message as <em>presented</em>. Call it just before passing the message to application code. May
+     * wait for the log.
      *
-     * @return false if it must not get it: it was taken away meanwhile, or the session is closed; it is to be given back
-     * @throws io.reprise.broker.model.error.BrokerException if the log can't say that it is presented; likewise
+     * @return false if the message has been removed or the session is closed; do not pass it on, and call {@link
+     *     #giveBack}
+     * @throws io.reprise.broker.model.error.BrokerException if the attempt cannot be recorded in the log; handle it
+     *     like a false result
      */
     default boolean present(Delivery taken) {
         return true;
     }
 
     /**
-     * Like {@link #present}, for the first message of a transaction that {@link #extendBatch} may add to. A message that has failed
-     * before or is {@linkplain Delivery#doubted doubted} stays alone.
+     * Like {@link #present}, for the first message of a transaction that {@link #extendBatch} may add to. A message
+     * that has failed before or is {@linkplain Delivery#doubted doubted} is never batched with others.
      */
     default boolean beginBatch(Delivery taken) {
         return present(taken);
@@ -74,19 +78,20 @@ public interface DeliverySession extends AutoCloseable {
     }
 
     /**
-     * Names what is run, by a broker's thread that must not be held, after a {@code receiveNow} that returned null may now
-     * succeed (or the flow has ended): it only hands over, e.g. schedules a work. Once for each such null.
+     * Sets the callback that runs when a message may be available, or the flow has ended, after {@code receiveNow}
+     * returned null. It runs once for each such null, on a broker thread. It must not block, and should only schedule
+     * work.
      */
     void whenAvailable(Runnable wakeUp);
 
     /**
-     * The attempt failed: the message returns to its place, its count one higher, durably; it is offered again once that is
-     * on disk. After an acknowledgement in a unit whose outcome is unknown this may be called too: what was committed stays
-     * done, and the release is then void.
+     * Records a failed attempt. The message returns to its original position with its delivery count incremented, and
+     * is offered again once the count is on disk. This may also be called after an acknowledgement whose outcome is
+     * unknown; it has no effect if that acknowledgement was committed.
      */
     void release(Delivery delivery);
 
-    /** The message was not shown to the application after all: it returns to its place uncounted. */
+    /** Returns a message that the application has not seen to its original position, without counting an attempt. */
     void giveBack(Delivery delivery);
 
     /**
@@ -102,7 +107,10 @@ public interface DeliverySession extends AutoCloseable {
     /** Withdraws {@link #whenAvailable}, so that a wake-up goes to another session. */
     default void cancelWait() {}
 
-    /** Names what runs when the flow or session closes, on a broker thread that must not be held. It may run more than once. */
+    /**
+     * Sets the callback that runs when the flow or session closes. It runs on a broker thread, must not block, and may
+     * run more than once.
+     */
     default void whenClosed(Runnable callback) {}
 
     /** Returns this session's delivery with the token; null if it needs no more settlement. */
@@ -110,7 +118,7 @@ public interface DeliverySession extends AutoCloseable {
         throw new UnsupportedOperationException("This session has no delivery tokens");
     }
 
-    /** Ends the session: deliveries not settled return, counted. A second call does nothing. */
+    /** Closes the session. Unsettled deliveries are requeued and counted as attempts. Idempotent. */
     @Override
     void close();
 }

@@ -12,35 +12,43 @@ import java.util.Optional;
  */
 @Deprecated
 public interface Flow extends AutoCloseable {
-    /** Opens a session; each delivers in parallel to the others. */
+    /** Opens a session. The sessions of a flow deliver in parallel. */
     DeliverySession openSession();
 
-    /** Why the broker ended the flow; empty while it is bound, or if its owner closed it. */
+    /** Returns why the broker ended the flow; empty while it is bound, or if its owner closed it. */
     default Optional<FlowEnd> end() {
         String reason = endReason();
         return reason.isEmpty() ? Optional.empty() : Optional.of(new FlowEnd(ErrorCode.CONSUMER_ENDED, reason));
     }
 
-    /** Whether it gets messages now: on an exclusive queue only one flow does, the others stand by [spec 1.4]. */
+    /**
+     * Returns whether this flow currently receives messages. On an exclusive endpoint one flow is active and the others
+     * stand by.
+     */
     boolean isActive();
 
     /**
-     * Asks for a replay of its endpoint, as a client may: of an exclusive one, from its active flow, with the permission to consume
-     * [spec 2.3]. Its own sessions stay, and see only the stream. Durable when it returns; blocks for the database.
+     * Starts a replay of the flow's endpoint on behalf of the client. The endpoint must be exclusive, this flow must be
+     * active, and the client needs the consume permission. The flow's sessions stay open and receive the replayed
+     * messages. Blocks until the start is stored.
      *
-     * @param replayId names the request: one that was accepted before is not started again, whoever asked [spec 2.5]
-     * @return what it selects; empty if a request of that name was accepted before
-     * @throws io.reprise.broker.model.error.BrokerException as {@link io.reprise.broker.model.replay.Replays#start}, and {@code
-     *     REPLAY_NOT_EXCLUSIVE}, {@code REPLAY_NOT_ACTIVE_FLOW}; then nothing has changed
+     * @param replayId identifies the request; an id that was accepted before, from any caller, is ignored
+     * @return the selected range; empty if the id was accepted before
+     * @throws io.reprise.broker.model.error.BrokerException as for {@link
+     *     io.reprise.broker.model.replay.Replays#start}, or {@code REPLAY_NOT_EXCLUSIVE} or {@code
+     *     REPLAY_NOT_ACTIVE_FLOW}; nothing has changed
      */
     Optional<ReplayRange> startReplay(String replayId, ReplayRequest request);
 
-    /** Why it was ended by the broker (endpoint deleted, broker stopping); empty while it lives. */
+    /**
+     * Returns why the broker ended the flow, for example because the endpoint was deleted or the broker is stopping;
+     * otherwise empty.
+     */
     String endReason();
 
     /**
-     * No message is presented any more, waiting receives return null, what is merely buffered goes back uncounted. Deliveries
-     * already presented may still be settled. A second call does nothing.
+     * Stops delivery. Blocked receives return null, and prefetched messages are requeued without counting an attempt.
+     * Deliveries that were already presented can still be settled. Idempotent.
      */
     @Override
     void close();

@@ -4,32 +4,35 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import java.util.Optional;
 
-/** One message as an endpoint has it. Immutable. Made by the engine only. */
+/** A message stored on an endpoint, with the broker's metadata. Immutable. Only the engine creates instances. */
 public interface StoredMessage {
-    /** The message as published. */
+    /** Returns the message as it was published. */
     Message message();
 
-    /** Its id in the VPN. */
+    /** Returns the message's id within the VPN. */
     long msgId();
 
-    /** The same as text and across logs [spec 1.2]. */
+    /** Returns the id in a text form that is unique across logs. */
     ReplicationGroupMsgId replicationGroupMsgId();
 
-    /** When the broker took it in, milliseconds of the epoch. */
+    /** Returns when the broker accepted the message, in Unix milliseconds. */
     long spooledTimeMillis();
 
-    /** When it expires on this endpoint, milliseconds of the epoch; 0 = never. */
+    /** Returns when the message expires on this endpoint, in Unix milliseconds; 0 if never. */
     long expirationMillis();
 
-    /** {@code JMSXDeliveryCount}: 1 at the first attempt; of one that is browsed that of the attempt that comes next. */
+    /**
+     * Returns {@code JMSXDeliveryCount}, which is 1 at the first attempt. For a browsed message it is the number of the
+     * next attempt.
+     */
     int deliveryCount();
 
-    /** What it says of its death; only of a message on a dead message queue [spec 4.3]. */
+    /** Returns the dead-letter details; empty unless the message is on a dead message queue. */
     default Optional<DeadLetter> deadLetter() {
         return Optional.empty();
     }
 
-    /** {@code JMSRedelivered}: set only where an earlier attempt is on disk. */
+    /** Returns {@code JMSRedelivered}, which is true only if an earlier attempt is recorded on disk. */
     default boolean redelivered() {
         return deliveryCount() > 1;
     }

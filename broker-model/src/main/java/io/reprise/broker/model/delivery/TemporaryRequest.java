@@ -3,11 +3,11 @@ package io.reprise.broker.model.delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.topic.TopicFilter;
 
-/** What kind of temporary endpoint is wanted [spec 1.4]. Immutable. */
+/** Describes a temporary endpoint to create. Immutable. */
 public sealed interface TemporaryRequest {
     EndpointKind kind();
 
-    /** Whether the Jakarta Messaging defaults for priority and redelivery apply. */
+    /** Returns whether the Jakarta Messaging defaults for priority and redelivery apply. */
     default boolean standard() {
         return false;
     }
@@ -20,7 +20,7 @@ public sealed interface TemporaryRequest {
         }
     }
 
-    /** A queue of its own. */
+    /** A private queue. */
     record Queue() implements TemporaryRequest {
         @Override
         public EndpointKind kind() {
@@ -31,8 +31,8 @@ public sealed interface TemporaryRequest {
     /**
      * A topic endpoint for one consumer.
      *
-     * @param topic what it attracts
-     * @param selector what of it is kept; empty for all
+     * @param topic the endpoint's subscription
+     * @param selector selects the matching messages to store; empty for all
      */
     record Subscription(TopicFilter topic, String selector, boolean standard) implements TemporaryRequest {
         public Subscription(TopicFilter topic, String selector) {
@@ -46,11 +46,12 @@ public sealed interface TemporaryRequest {
     }
 
     /**
-     * A topic endpoint whose messages consumers share: all who ask for this name while it lives own it together.
+     * A topic endpoint whose messages are shared by several consumers. All clients that request the same name while it
+     * exists own it together.
      *
-     * @param sharedName what of an endpoint's name is theirs to say
-     * @param topic what it attracts
-     * @param selector what of it is kept; empty for all
+     * @param sharedName the part of the endpoint's name that the clients choose
+     * @param topic the endpoint's subscription
+     * @param selector selects the matching messages to store; empty for all
      */
     record SharedSubscription(String sharedName, TopicFilter topic, String selector, boolean standard)
             implements TemporaryRequest {

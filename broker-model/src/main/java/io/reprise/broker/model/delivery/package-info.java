@@ -1,4 +1,4 @@
-/** How a consumer is bound to an endpoint and gets its messages. */
+/** Binding consumers to endpoints, and delivering messages to them. */
 @NullMarked
 package io.reprise.broker.model.delivery;
 

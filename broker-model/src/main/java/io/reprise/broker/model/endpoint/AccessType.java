@@ -1,10 +1,10 @@
 package io.reprise.broker.model.endpoint;
 
-/** How the flows of an endpoint share it. */
+/** How an endpoint distributes messages among its flows. */
 public enum AccessType implements SempName {
-    /** One flow gets the messages, the others stand by. */
+    /** One flow receives all messages, and the others stand by. */
     EXCLUSIVE("exclusive"),
-    /** Messages go round over the flows that have room. */
+    /** Messages are distributed round-robin among the flows that have capacity. */
     NON_EXCLUSIVE("non-exclusive");
 
     private final String sempName;

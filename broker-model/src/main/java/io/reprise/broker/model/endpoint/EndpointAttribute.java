@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One setting of an endpoint, as declared in {@link EndpointAttributes}: the attribute that it is on each kind of endpoint, of which
- * it may be none. Immutable; compared by identity.
+ * An endpoint setting declared in {@link EndpointAttributes}. It maps each endpoint kind to its {@link Attribute}; a
+ * kind may have none. Immutable; compared by identity.
  */
 public final class EndpointAttribute<T> {
     private final Declaration<T> declaration;
@@ -28,16 +28,16 @@ public final class EndpointAttribute<T> {
         });
     }
 
-    /** What it is on one kind of endpoint. */
+    /** The attribute's name, type and default for one endpoint kind. */
     record OnKind<T>(String name, AttributeType<T> type, T defaultValue) {}
 
     /**
-     * What is declared.
+     * The declaration of a setting for both endpoint kinds.
      *
-     * @param onQueues null if queues have no such attribute
-     * @param onTopicEndpoints null if those have no such attribute
-     * @param unit of a number, else empty
-     * @param text one sentence for people
+     * @param onQueues null if queues do not have the attribute
+     * @param onTopicEndpoints null if topic endpoints do not have the attribute
+     * @param unit the unit of a numeric value; otherwise empty
+     * @param text a one-sentence description
      */
     record Declaration<T>(
             String name,
@@ -69,27 +69,27 @@ public final class EndpointAttribute<T> {
         }
     }
 
-    /** The attribute of that kind of endpoint; null if those have none. */
+    /** Returns the attribute for an endpoint kind, or null if that kind does not have it. */
     public @Nullable Attribute<T> on(EndpointKind kind) {
         return byKind.get(kind);
     }
 
-    /** The attribute of a kind of endpoint that has it. */
+    /** Returns the attribute for an endpoint kind, which must have it. */
     public Attribute<T> required(EndpointKind kind) {
         return Objects.requireNonNull(on(kind), () -> "a " + kind.text() + " has no " + this);
     }
 
-    /** What an endpoint has of a kind that has no such attribute. */
+    /** Returns the value used for an endpoint kind that does not have the attribute. */
     T defaultValue() {
         return declaration.defaultValue();
     }
 
-    /** One sentence for people. */
+    /** Returns a one-sentence description. */
     public String text() {
         return declaration.text();
     }
 
-    /** Its JSON name on a queue, or its only one. */
+    /** Returns the JSON name for queues, or for topic endpoints if only they have the attribute. */
     @Override
     public String toString() {
         return declaration.name();

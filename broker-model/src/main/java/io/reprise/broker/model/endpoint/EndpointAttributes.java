@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Every setting of an endpoint, declared once: names, ranges and defaults of the management API (spec 1.4). Validation, the JSON form
- * and {@code docs/endpoint-settings.md} come from here. The name of an endpoint is its identity, not a setting.
+ * Declares every endpoint setting, with its name, range and default in the management API. Validation, the JSON form
+ * and {@code docs/endpoint-settings.md} are derived from these declarations. An endpoint's name is its identity, not a
+ * setting.
  */
 public final class EndpointAttributes {
     private static final List<EndpointAttribute<?>> DECLARED = new ArrayList<>();
@@ -155,12 +156,12 @@ public final class EndpointAttributes {
                             + "messages are kept.")
             .onTopicEndpointsOnly());
 
-    /** All of them, in the order of the management API's documents. */
+    /** All endpoint attributes, in the order in which the management API writes them. */
     public static final List<EndpointAttribute<?>> ALL = List.copyOf(DECLARED);
 
     private EndpointAttributes() {}
 
-    /** Those of one kind of endpoint. */
+    /** Returns the attributes of one endpoint kind. */
     static AttributeList of(EndpointKind kind) {
         return Objects.requireNonNull(LISTS.get(kind));
     }

@@ -1,10 +1,10 @@
 package io.reprise.broker.model.endpoint;
 
-/** What an endpoint is (spec 1.4). */
+/** The kinds of endpoint. */
 public enum EndpointKind {
-    /** Addressed by its name, and attracts what its subscriptions match. */
+    /** Receives messages that are sent to its name or match its subscriptions. */
     QUEUE("queue"),
-    /** One topic for one durable subscriber. */
+    /** Has one subscription, and serves a topic subscriber. */
     TOPIC_ENDPOINT("topic endpoint");
 
     private final String text;
@@ -13,7 +13,7 @@ public enum EndpointKind {
         this.text = text;
     }
 
-    /** For messages to people, e.g. {@code queue}. */
+    /** Returns the name used in error and log messages, e.g. {@code queue}. */
     public String text() {
         return text;
     }

@@ -4,8 +4,8 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.settings.NameRule;
 
 /**
- * The name of a queue or topic endpoint: 1–200 characters, none of {@code * ? ' < > & ;}, no leading or trailing {@code /}; a leading
- * {@code #} is reserved for the broker's own (spec 1.4). A name exists only if it is valid.
+ * The validated name of a queue or topic endpoint. It has 1–200 characters, none of {@code * ? ' < > & ;}, and no
+ * leading or trailing {@code /}. A leading {@code #} is reserved for the broker.
  */
 public record EndpointName(String text) implements Comparable<EndpointName> {
     private static final NameRule RULE = new NameRule("endpoint name", 200);
@@ -13,10 +13,10 @@ public record EndpointName(String text) implements Comparable<EndpointName> {
     /** Each VPN's default dead message queue. */
     public static final EndpointName DEAD_MESSAGE_QUEUE = new EndpointName("#DEAD_MSG_QUEUE");
 
-    /** The name that users of EMS know the default dead message queue by; it stands for it wherever a queue is named (spec 4.3). */
+    /** The TIBCO EMS name for the default dead message queue. It is accepted as an alias wherever a queue is named. */
     public static final String UNDELIVERED = "$sys.undelivered";
 
-    /** What the queues of MQTT sessions and shared subscriptions start with. */
+    /** The name prefix of the queues for MQTT sessions and shared subscriptions. */
     public static final String MQTT_PREFIX = "#MQTT/";
 
     public static final String MQTT_SHARE_PREFIX = MQTT_PREFIX + "share/";
@@ -31,7 +31,7 @@ public record EndpointName(String text) implements Comparable<EndpointName> {
     }
 
     /**
-     * The name of an endpoint that may exist, the broker's own included.
+     * Validates an endpoint name, allowing reserved names.
      *
      * @throws BrokerException INVALID_PARAMETER
      */
@@ -39,7 +39,7 @@ public record EndpointName(String text) implements Comparable<EndpointName> {
         return new EndpointName(text);
     }
 
-    /** The name of an endpoint that a user creates: not a reserved one. */
+    /** Validates the name of an endpoint that a user creates, rejecting reserved names. */
     public static EndpointName ofNew(String text) {
         EndpointName name = new EndpointName(text);
         if (name.isReserved()) {
@@ -49,7 +49,7 @@ public record EndpointName(String text) implements Comparable<EndpointName> {
     }
 
     /**
-     * The name of a temporary endpoint; that it is one is told by its name alone.
+     * Returns the name of a temporary endpoint. Only its prefix marks an endpoint as temporary.
      *
      * @throws BrokerException INVALID_PARAMETER
      */
@@ -57,12 +57,12 @@ public record EndpointName(String text) implements Comparable<EndpointName> {
         return new EndpointName(TEMPORARY_PREFIX + rest);
     }
 
-    /** Whether an endpoint of that name is gone with its owner (spec 1.4). */
+    /** Returns whether the name is that of a temporary endpoint. */
     public static boolean isTemporary(String text) {
         return text.startsWith(TEMPORARY_PREFIX);
     }
 
-    /** Whether the MQTT listener creates and deletes the queue of that name. */
+    /** Returns whether the MQTT listener creates and deletes the queue of that name. */
     public static boolean isMqtt(String text) {
         return text.startsWith(MQTT_PREFIX);
     }

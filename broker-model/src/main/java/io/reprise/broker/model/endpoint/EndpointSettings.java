@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The settings of one endpoint, all of them, each within its range (spec 1.4). Immutable. What there is is declared in {@link
- * EndpointAttributes}; the methods here give the values their types.
+ * The complete, validated settings of one endpoint, with typed accessors. {@link EndpointAttributes} declares the
+ * settings. Immutable.
  *
- * @param values of that kind's attributes
+ * @param values the values of the attributes for this endpoint kind
  */
 public record EndpointSettings(EndpointKind kind, AttributeValues values) {
-    /** How often a {@link #standard} endpoint delivers a message before it is dead-lettered. */
+    /** The number of times that a {@link #standard} endpoint delivers a message before dead-lettering it. */
     public static final int STANDARD_DELIVERIES = 10;
 
     private static final long BYTES_PER_MB = 1_000_000;
@@ -27,12 +27,15 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
             EndpointKind.TOPIC_ENDPOINT,
             EndpointAttributes.of(EndpointKind.TOPIC_ENDPOINT).defaults());
 
-    /** What an endpoint has that an administrator creates without saying more. */
+    /** Returns the defaults for an endpoint that an administrator creates. */
     public static EndpointSettings defaults(EndpointKind kind) {
         return kind == EndpointKind.QUEUE ? QUEUE_DEFAULTS : TOPIC_ENDPOINT_DEFAULTS;
     }
 
-    /** What an endpoint has that a bean, a client or an embedding program creates: switched on, times to live respected. */
+    /**
+     * Returns the settings for an endpoint that a bean, a client or an embedding program creates. Ingress, egress and
+     * expiry are enabled.
+     */
     public static EndpointSettings clientCreated(EndpointKind kind) {
         return defaults(kind)
                 .with(EndpointAttributes.INGRESS_ENABLED, true)
@@ -64,11 +67,11 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
     }
 
     /**
-     * What a temporary endpoint has: as one that a client creates, with room for 500 MB. A queue gives its messages to its consumers in
-     * turn. Nobody but its owner may use it, if it is not shared.
+     * Returns the settings for a temporary endpoint: those of {@link #clientCreated}, with a quota of 500 MB. A queue
+     * is non-exclusive. Only the owner may use the endpoint, unless it is shared.
      *
-     * @param shared whether a topic endpoint does so too, to at most 1000 of them
-     * @param selector what a topic endpoint keeps; empty for all
+     * @param shared whether a topic endpoint is non-exclusive and open to up to 1000 consumers
+     * @param selector selects the messages that a topic endpoint stores; empty for all
      */
     public static EndpointSettings temporary(EndpointKind kind, boolean shared, String selector) {
         EndpointSettings settings = clientCreated(kind).with(EndpointAttributes.MAX_SPOOL_USAGE, TEMPORARY_MB);
@@ -80,19 +83,21 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
     }
 
     /**
-     * These settings with a JSON object's attributes changed; names are the management API's for this kind of endpoint.
+     * Returns a copy with the attributes of a JSON object applied. The keys are the management API's names for this
+     * endpoint kind.
      *
      * @param change values are Boolean, Number or String
-     * @throws InvalidSettingsException naming every attribute that is unknown, out of range, or not supported at that value
+     * @throws InvalidSettingsException listing every attribute that is unknown, out of range, or set to an unsupported
+     *     value
      */
     public EndpointSettings with(Map<String, ?> change) {
         return new EndpointSettings(kind, new SettingsChange(kind, change).applyTo(values));
     }
 
     /**
-     * These settings with one attribute changed.
+     * Returns a copy with one attribute changed.
      *
-     * @throws InvalidSettingsException as for a JSON object
+     * @throws InvalidSettingsException if the attribute is unknown or the value is invalid
      */
     public <T> EndpointSettings with(EndpointAttribute<T> attribute, T value) {
         Attribute<T> own = attribute.on(kind);
@@ -101,7 +106,10 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
                 : new EndpointSettings(kind, values.with(own, value));
     }
 
-    /** The JSON object: every attribute of this kind of endpoint, in the declared order, and the views of {@code maxRedelivery}. */
+    /**
+     * Returns the JSON form: every attribute of this endpoint kind in declaration order, plus the two derived from
+     * {@code maxRedelivery}.
+     */
     public Map<String, Object> toMap() {
         Map<String, Object> result = new LinkedHashMap<>();
         values.toMap().forEach((name, value) -> {
@@ -114,7 +122,7 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
         return result;
     }
 
-    /** The value of an attribute; on a kind of endpoint that has no such attribute, the default. */
+    /** Returns an attribute's value, or its default if this endpoint kind does not have it. */
     public <T> T get(EndpointAttribute<T> attribute) {
         Attribute<T> own = attribute.on(kind);
         return own == null ? attribute.defaultValue() : values.get(own);
@@ -140,12 +148,12 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
         return get(EndpointAttributes.EGRESS_ENABLED);
     }
 
-    /** The quota; 0 on a last-value queue. */
+    /** Returns the quota; 0 for a last-value queue. */
     public long maxSpoolBytes() {
         return get(EndpointAttributes.MAX_SPOOL_USAGE) * BYTES_PER_MB;
     }
 
-    /** Whether it keeps only the newest message. */
+    /** Returns whether the endpoint keeps only the newest message. */
     public boolean isLastValueQueue() {
         return get(EndpointAttributes.MAX_SPOOL_USAGE) == 0;
     }
@@ -166,7 +174,7 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
         return get(EndpointAttributes.PREFETCH);
     }
 
-    /** Total deliveries; 0 is no limit. */
+    /** Returns the maximum total number of deliveries; 0 means no limit. */
     public int maxRedelivery() {
         return get(EndpointAttributes.MAX_REDELIVERY).intValue();
     }
@@ -183,7 +191,7 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
         return Duration.ofMillis(get(EndpointAttributes.REDELIVERY_DELAY_MAX_INTERVAL));
     }
 
-    /** In hundredths: 200 doubles. */
+    /** Returns the multiplier in percent; 200 doubles the delay. */
     public int redeliveryDelayMultiplierPercent() {
         return get(EndpointAttributes.REDELIVERY_DELAY_MULTIPLIER).intValue();
     }
@@ -192,7 +200,7 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
         return Duration.ofSeconds(get(EndpointAttributes.DELIVERY_DELAY));
     }
 
-    /** Zero is none. */
+    /** Returns the maximum time to live; zero means no limit. */
     public Duration maxTtl() {
         return Duration.ofSeconds(get(EndpointAttributes.MAX_TTL));
     }
@@ -201,7 +209,7 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
         return get(EndpointAttributes.RESPECT_TTL_ENABLED);
     }
 
-    /** Empty: removed messages are deleted. */
+    /** Returns the dead message queue; empty if dead messages are deleted. */
     public Optional<EndpointName> deadMsgQueue() {
         String name = get(EndpointAttributes.DEAD_MSG_QUEUE);
         return name.isEmpty() ? Optional.empty() : Optional.of(EndpointName.of(name));
@@ -235,7 +243,7 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
         return get(EndpointAttributes.OVERFLOW_POLICY);
     }
 
-    /** Which messages a topic endpoint keeps [spec 4.1]; empty for all. */
+    /** Returns the selector for the messages that a topic endpoint stores; empty for all. */
     public String selector() {
         return get(EndpointAttributes.SELECTOR);
     }

@@ -1,10 +1,10 @@
 package io.reprise.broker.model.endpoint;
 
-/** What happens to a message for which the endpoint has no room. */
+/** How a full endpoint handles a new message. */
 public enum OverflowPolicy implements SempName {
-    /** The new message is refused. */
+    /** The new message is rejected. */
     REJECT("reject"),
-    /** The oldest messages go to the dead message queue, counted. */
+    /** The oldest messages are dead-lettered, and counted in the statistics. */
     DISCARD_OLD("discardOld");
 
     private final String sempName;

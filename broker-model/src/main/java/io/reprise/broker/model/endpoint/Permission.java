@@ -1,6 +1,6 @@
 package io.reprise.broker.model.endpoint;
 
-/** What others than the owner may do with an endpoint; each includes the ones before it. */
+/** The access level of clients other than the endpoint's owner. Each level includes the preceding ones. */
 public enum Permission implements SempName {
     NO_ACCESS("no-access"),
     READ_ONLY("read-only"),

@@ -1,32 +1,32 @@
 package io.reprise.broker.model.endpoint;
 
 /**
- * How many messages are sent ahead to a session and not yet presented (spec 1.4).
+ * The maximum number of messages reserved for a session but not yet presented.
  *
- * @param count messages; 0 inherits, negative is {@link #NONE}
+ * @param count the number of messages; 0 is {@link #INHERIT}, and a negative value is {@link #NONE}
  */
 public record Prefetch(int count) {
-    /** On demand only, nothing is parked at a session; {@code none} in the management API. */
+    /** Disables prefetch, so messages are fetched on demand. The management API calls it {@code none}. */
     public static final Prefetch NONE = new Prefetch(-1);
 
-    /** What the level above says, finally {@link #defaultCount}. */
+    /** Uses the enclosing level's setting, or {@link #defaultCount} if no level has one. */
     public static final Prefetch INHERIT = new Prefetch(0);
 
     public Prefetch {
         count = Math.max(count, -1);
     }
 
-    /** This, or what the level above says if it inherits. */
+    /** Returns this value, or {@code parent} if this is {@link #INHERIT}. */
     public Prefetch over(Prefetch above) {
         return equals(INHERIT) ? above : this;
     }
 
-    /** Messages sent ahead, with the default where nobody says anything; 0 on demand. */
+    /** Returns the number of messages to prefetch: the default for {@link #INHERIT}, and 0 for {@link #NONE}. */
     public int ahead(EndpointKind kind) {
         return equals(INHERIT) ? defaultCount(kind) : Math.max(count, 0);
     }
 
-    /** What a session gets where nobody says otherwise. */
+    /** Returns the default prefetch count for an endpoint kind. */
     public static int defaultCount(EndpointKind kind) {
         return kind == EndpointKind.QUEUE ? 5 : 64;
     }

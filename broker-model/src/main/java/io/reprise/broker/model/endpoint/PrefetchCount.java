@@ -3,7 +3,7 @@ package io.reprise.broker.model.endpoint;
 import io.reprise.broker.model.settings.AttributeType;
 import org.jspecify.annotations.Nullable;
 
-/** {@code none} or a count. */
+/** The type of the prefetch attribute: {@code none} or a count. */
 record PrefetchCount(int max) implements AttributeType<Prefetch> {
     private static final String NONE = "none";
 

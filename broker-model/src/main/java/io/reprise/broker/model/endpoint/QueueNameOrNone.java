@@ -3,7 +3,7 @@ package io.reprise.broker.model.endpoint;
 import io.reprise.broker.model.settings.AttributeType;
 import org.jspecify.annotations.Nullable;
 
-/** The name of a queue, or empty for none. */
+/** An attribute type whose value is a queue name, or empty for none. */
 record QueueNameOrNone() implements AttributeType<String> {
     @Override
     public @Nullable String read(@Nullable Object json) {

@@ -3,14 +3,14 @@ package io.reprise.broker.model.endpoint;
 import java.util.Optional;
 
 /**
- * What a consumer says about redelivery for its own failures (spec 4.1): what is present wins over the endpoint's setting of
- * the same name, with the same range and unit.
+ * A consumer's redelivery settings, which apply to its own failures. Each value that is present overrides the
+ * corresponding endpoint setting, and has the same range and unit.
  *
- * @param maxRedelivery total deliveries, 0 is no limit
- * @param delayEnabled whether a failed message waits before it comes again
- * @param initialIntervalMillis the wait after the first failure, ms
- * @param maxIntervalMillis the longest wait, ms
- * @param multiplierPercent by how much each wait is longer than the one before, in hundredths
+ * @param maxRedelivery the maximum total number of deliveries; 0 means no limit
+ * @param delayEnabled whether redelivery is delayed
+ * @param initialIntervalMillis the delay after the first failure
+ * @param maxIntervalMillis the maximum delay
+ * @param multiplierPercent the growth of the delay after each failure; 200 doubles it
  */
 public record RedeliveryOverride(
         Optional<Integer> maxRedelivery,
@@ -18,7 +18,7 @@ public record RedeliveryOverride(
         Optional<Long> initialIntervalMillis,
         Optional<Long> maxIntervalMillis,
         Optional<Integer> multiplierPercent) {
-    /** The endpoint's settings stand. */
+    /** Overrides nothing. */
     public static final RedeliveryOverride NONE = new RedeliveryOverride(
             Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 

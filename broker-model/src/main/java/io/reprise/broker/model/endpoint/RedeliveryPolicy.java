@@ -18,12 +18,15 @@ public record RedeliveryPolicy(
         long maxIntervalMillis,
         int multiplierPercent) {
 
-    /** Whether a message that was delivered so often is not delivered again. */
+    /** Returns whether a message with this many deliveries has reached the limit. */
     public boolean isExhausted(int deliveries) {
         return maxDeliveries > 0 && deliveries >= maxDeliveries;
     }
 
-    /** How long a message waits that failed so often, ms: initial × multiplier^(n−1), at most the maximum; 0 without delay. */
+    /**
+     * Returns the delay after the given number of failures: initial × multiplier^(failures−1), capped at the maximum.
+     * Returns 0 if the delay is disabled.
+     */
     public long delayMillis(int failures) {
         if (!delayEnabled || failures < 1) {
             return 0;

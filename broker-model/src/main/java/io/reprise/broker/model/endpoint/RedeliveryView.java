@@ -8,8 +8,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pair {@code redeliveryEnabled} and {@code maxRedeliveryCount}, which the management API shows beside {@code maxRedelivery} (spec
- * 1.4): {@code false} is 1 delivery, {@code N ≥ 1} redeliveries are N + 1 deliveries, 0 redeliveries with {@code true} are no limit.
+ * Converts between {@code maxRedelivery} and two attributes that the management API derives from it, {@code
+ * redeliveryEnabled} and {@code maxRedeliveryCount}. Disabled means one delivery. A count of N ≥ 1 means N + 1
+ * deliveries. Enabled with a count of 0 means no limit.
  */
 final class RedeliveryView {
     static final String ENABLED = "redeliveryEnabled";
@@ -32,7 +33,10 @@ final class RedeliveryView {
         return maxRedelivery <= 1 ? 0 : maxRedelivery - 1;
     }
 
-    /** The {@code maxRedelivery} that a change of the pair leads to; the current one if the change does not speak of it. */
+    /**
+     * Returns the {@code maxRedelivery} that results from a change, or the current value if the change sets neither
+     * derived attribute.
+     */
     static long changed(long current, Map<String, ?> change, List<AttributeProblem> problems) {
         Boolean enabled = read(change, ENABLED, ENABLED_TYPE, problems);
         Long count = read(change, COUNT, COUNT_TYPE, problems);

@@ -1,9 +1,9 @@
 package io.reprise.broker.model.endpoint;
 
-/** Whether a message that the endpoint refuses is refused to its publisher, or only skipped here (spec 1.5). */
+/** Whether a publish fails when the endpoint cannot accept the message. Otherwise only this endpoint is skipped. */
 public enum RejectToSender implements SempName {
     NEVER("never", "never"),
-    /** Unless the refusal is for the endpoint's ingress being off. */
+    /** The publish fails, unless the cause is that the endpoint's ingress is disabled. */
     WHEN_ENABLED("when-queue-enabled", "when-topic-endpoint-enabled"),
     ALWAYS("always", "always");
 

@@ -1,11 +1,11 @@
 package io.reprise.broker.model.endpoint;
 
-/** A value of an attribute that is one of a few words in the management API (spec 1.4). */
+/** An enum value that has a fixed name in the management API. */
 public interface SempName {
-    /** The word for a queue. */
+    /** Returns the name used for queues. */
     String sempName();
 
-    /** The word for an endpoint of that kind. */
+    /** Returns the name used for the given endpoint kind. */
     default String sempName(EndpointKind kind) {
         return sempName();
     }

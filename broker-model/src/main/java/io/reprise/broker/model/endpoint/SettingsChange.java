@@ -12,8 +12,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies a JSON object to an endpoint's values: every attribute is looked at, those too that are only a view or another broker's, and
- * all problems come together. Used once, by one thread.
+ * Applies a JSON object to an endpoint's settings. It validates every attribute, including derived ones and those
+ * accepted only for compatibility, and reports all problems together. An instance is used once, by one thread.
  */
 final class SettingsChange {
     private final EndpointKind kind;
@@ -26,9 +26,9 @@ final class SettingsChange {
     }
 
     /**
-     * The values after the change.
+     * Returns the values after the change.
      *
-     * @throws InvalidSettingsException if anything of it is refused
+     * @throws InvalidSettingsException if any attribute is invalid
      */
     AttributeValues applyTo(AttributeValues values) {
         Map<String, @Nullable Object> own = new LinkedHashMap<>();

@@ -1,4 +1,4 @@
-/** Queues and topic endpoints: their names, kinds and settings, each setting declared once (spec 1.4). */
+/** The names, kinds and settings of queues and topic endpoints. */
 @NullMarked
 package io.reprise.broker.model.endpoint;
 

@@ -3,8 +3,9 @@ package io.reprise.broker.model.error;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the broker throws: an entry of the catalogue and a message that says what failed, on which object, with the actual and the
- * allowed value. Rolls back the transaction of an EJB that lets it out ({@code ejb-jar.xml}).
+ * The broker's exception. It carries an {@link ErrorCode} and a message that names the failed operation, the object,
+ * and the actual and allowed values. If it propagates out of an EJB, it rolls back the transaction ({@code
+ * ejb-jar.xml}).
  */
 public class BrokerException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -22,11 +23,11 @@ public class BrokerException extends RuntimeException {
     }
 
     /**
-     * Words a refusal in the catalogue's form.
+     * Creates an exception with a message in the standard form {@code object: actual; allowed: ...}.
      *
-     * @param object what was refused, for instance {@code topic 'a/b'}
-     * @param actual its value or the measure that broke the rule
-     * @param allowed what would have been accepted
+     * @param object the rejected object, for instance {@code topic 'a/b'}
+     * @param actual the value or measurement that broke the rule
+     * @param allowed a description of the valid values
      */
     public static BrokerException refused(ErrorCode code, String object, Object actual, String allowed) {
         return new BrokerException(

@@ -8,11 +8,11 @@ import static io.reprise.broker.model.error.ErrorKind.STORE;
 import static io.reprise.broker.model.error.ErrorKind.UNCERTAIN;
 
 /**
- * Every error the broker reports, once: a stable slug for machines, the management API's status, the HTTP status outside its paths,
- * and whether trying again helps. {@code docs/errors.md} is produced from here.
+ * The catalogue of the broker's errors. Each has a stable slug, a management API status, an HTTP status for the other
+ * APIs, and a retryable flag. {@code docs/errors.md} is generated from this enum.
  *
- * <p>Retryable means: the same request may be sent again as it is, cannot do anything twice, and may succeed later without anyone
- * changing the configuration.
+ * <p>A retryable request can be resent unchanged without causing duplicates, and may then succeed without a
+ * configuration change.
  */
 public enum ErrorCode {
     INVALID_PARAMETER(
@@ -385,7 +385,7 @@ public enum ErrorCode {
         this.text = text;
     }
 
-    /** Names the error in answers, events and metrics; never changes once published. */
+    /** Returns the error's name in responses, events and metrics. A published slug never changes. */
     public String slug() {
         return slug;
     }
@@ -394,17 +394,20 @@ public enum ErrorCode {
         return kind;
     }
 
-    /** Status and number in the management API's envelope. */
+    /** Returns the status for the management API's error envelope. */
     public SempStatus semp() {
         return semp;
     }
 
-    /** HTTP status outside the management API's paths. */
+    /** Returns the HTTP status used outside the management API. */
     public int httpStatus() {
         return httpStatus;
     }
 
-    /** HTTP status on the management API's paths: as SEMP does, 400 for whatever the caller can mend, a missing object included. */
+    /**
+     * Returns the HTTP status used in the management API. As in SEMP, most client errors are 400, including a missing
+     * object.
+     */
     public int sempHttpStatus() {
         return switch (httpStatus) {
             case 401, 403, 412 -> httpStatus;
@@ -416,7 +419,7 @@ public enum ErrorCode {
         return retry == Retry.YES;
     }
 
-    /** One sentence for people. */
+    /** Returns a short description. */
     public String text() {
         return text;
     }

@@ -1,6 +1,6 @@
 package io.reprise.broker.model.error;
 
-/** The status names and numbers of the management API's error envelope (spec 5.1). The constant's name is the status on the wire. */
+/** The statuses in the management API's error envelope. A constant's name is the status text in responses. */
 public enum SempStatus {
     NOT_FOUND(6),
     ALREADY_EXISTS(10),
@@ -17,7 +17,7 @@ public enum SempStatus {
         this.code = code;
     }
 
-    /** The number in {@code meta.error.code}. */
+    /** Returns the number in {@code meta.error.code}. */
     public int code() {
         return code;
     }

@@ -1,4 +1,4 @@
-/** The one catalogue of errors, and the exception that carries an entry of it. */
+/** The error catalogue and the broker's exception. */
 @NullMarked
 package io.reprise.broker.model.error;
 

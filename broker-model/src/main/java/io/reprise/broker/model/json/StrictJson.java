@@ -26,7 +26,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads JSON that comes from outside, strictly: one object, UTF-8, no name twice, nothing after it. Stateless. */
+/**
+ * Parses untrusted JSON strictly. The input must be a single object in UTF-8, without duplicate keys or trailing
+ * content. Stateless.
+ */
 public final class StrictJson {
     /** Parsson's default of 15,000,000 characters is less than a message may have. Callers bound their input. */
     private static final String SIZE_LIMIT = "org.eclipse.parsson.maxParsingLimit";
@@ -59,10 +62,10 @@ public final class StrictJson {
     private StrictJson() {}
 
     /**
-     * The one object that the bytes hold.
+     * Parses a single JSON object from UTF-8.
      *
-     * @param what the text is, for people
-     * @throws BrokerException PARSE_ERROR if they hold anything else
+     * @param source describes the input in error messages
+     * @throws BrokerException PARSE_ERROR if the input is anything else
      */
     public static JsonObject parse(byte[] utf8, String what) {
         return parse(decode(utf8, what), what);
@@ -80,7 +83,7 @@ public final class StrictJson {
         }
     }
 
-    /** The one object that a text holds. */
+    /** Parses a single JSON object. */
     public static JsonObject parse(String text, String what) {
         // A parser may ignore a byte order mark [RFC 8259 §8.1].
         String json = text.startsWith("\uFEFF") ? text.substring(1) : text;
@@ -91,7 +94,7 @@ public final class StrictJson {
             throw refusal;
         } catch (JsonParsingException malformed) {
             throw unreadable(what, json.isBlank() ? "it is empty" : describe(String.valueOf(malformed.getMessage())));
-        } catch (RuntimeException malformed) { // the reader throws a plain one where text nests too deep
+        } catch (RuntimeException malformed) { // The reader throws a plain RuntimeException if the nesting is too deep.
             throw unreadable(what, malformed.getMessage());
         }
     }
@@ -113,19 +116,25 @@ public final class StrictJson {
                 .replaceFirst("\\. Expected tokens are: \\[(.*)]", ", expected $1");
     }
 
-    /** As plain values, in its order: Boolean, Long or BigDecimal, String, null, lists and maps of these. */
+    /**
+     * Converts an object to plain Java values, keeping the key order: Boolean, Long or BigDecimal, String, null, and
+     * lists and maps of these.
+     */
     public static Map<String, @Nullable Object> toMap(JsonObject object) {
         Map<String, @Nullable Object> result = new LinkedHashMap<>();
         object.forEach((name, value) -> result.put(name, toPlain(value)));
         return result;
     }
 
-    /** A text that can't be read, with the reason. */
+    /** Creates the exception for input that cannot be parsed. */
     public static BrokerException unreadable(String what, @Nullable String reason) {
         return BrokerException.refused(ErrorCode.PARSE_ERROR, what, String.valueOf(reason), "one JSON object in UTF-8");
     }
 
-    /** The reader below does not look at what follows the object. Event by event: skipObject never ends on text broken off. */
+    /**
+     * Checks for trailing content, which JsonReader ignores. Reads event by event, because skipObject loops forever on
+     * truncated input.
+     */
     private static void requireOneObject(String text, String what) {
         try (JsonParser parser = PARSERS.createParser(new StringReader(text))) {
             if (parser.next() != JsonParser.Event.START_OBJECT) {

@@ -1,4 +1,4 @@
-/** JSON as plain values. */
+/** Strict JSON parsing, and conversion to plain Java values. */
 @NullMarked
 package io.reprise.broker.model.json;
 

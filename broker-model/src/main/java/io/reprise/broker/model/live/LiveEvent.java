@@ -2,26 +2,32 @@ package io.reprise.broker.model.live;
 
 import java.util.OptionalLong;
 
-/** What a live subscriber sees, in this order: what it begins with, {@link Begun}, then live messages. Immutable. */
+/**
+ * An event in a live subscription. A subscriber sees its initial messages, then {@link Begun}, then live messages.
+ * Immutable.
+ */
 public sealed interface LiveEvent {
     /**
      * A message.
      *
-     * @param discardedBefore how many direct messages were lost to it in its own buffer since the event before [spec 1.5]
-     * @param covers the id through which the stream is complete with this event, for a later {@link LiveStart.AfterMessage}; empty
-     *     within what it begins with, but for recovered messages
+     * @param discardedBefore the number of direct messages dropped from the subscriber's buffer since the previous
+     *     event
+     * @param covers the message id up to which the stream is complete after this event, for resuming with {@link
+     *     LiveStart.AfterMessage}; empty for initial messages other than recovered ones
      */
     record Received(LiveMessageType type, LiveMessage message, long discardedBefore, OptionalLong covers)
             implements LiveEvent {}
 
     /**
-     * A recovery is over: {@code complete} if everything missed was among what came before this (DATA_SYNC); else snapshots came
-     * instead (DATA_RESYNC). Comes before {@link Begun}, and only if a recovery was asked for.
+     * Ends a recovery. It is sent before {@link Begun}, and only if recovery was requested.
+     *
+     * @param complete true if all missed messages were sent (DATA_SYNC); false if snapshots were sent instead
+     *     (DATA_RESYNC)
      */
     record Recovered(boolean complete) implements LiveEvent {}
 
     /**
-     * What it begins with is over: what follows is live.
+     * Ends the initial messages. All later messages are live.
      *
      * @param covers as in {@link Received}
      */

@@ -3,14 +3,15 @@ package io.reprise.broker.model.live;
 import io.reprise.broker.model.message.Message;
 
 /**
- * A message as a live subscriber gets it [spec 3]. Immutable.
+ * A message as delivered to a live subscriber. Immutable.
  *
- * @param message as published; its topic is the subject
- * @param guaranteed whether it was published persistent or non-persistent (QoS GUARANTEED; else STANDARD)
- * @param position its own number; of a direct one that of the newest guaranteed message before it, if that
- *     is known; {@code NONE} of one that was published again
- * @param head the newest guaranteed message of the subject when this was handed out: a snapshot may be older
- * @param publishedMillis when the broker took it in, milliseconds of the epoch
+ * @param message the published message; its topic is the subject
+ * @param guaranteed whether it was published as persistent or non-persistent (QoS GUARANTEED) rather than direct (QoS
+ *     STANDARD)
+ * @param position the message's position in its subject. A direct message has the position of the preceding guaranteed
+ *     message, if known, and a republished message has {@code NONE}
+ * @param head the position of the subject's newest guaranteed message at the time of delivery; a snapshot may be older
+ * @param publishedMillis when the broker accepted the message, in Unix milliseconds
  */
 public record LiveMessage(
         Message message, boolean guaranteed, SubjectPosition position, SubjectPosition head, long publishedMillis) {

@@ -1,13 +1,13 @@
 package io.reprise.broker.model.live;
 
-/** How a message comes to a live subscriber [spec 3.2]. The names are those of the HTTP interface. */
+/** The reason why a live subscriber receives a message. The constant names also appear in the HTTP API. */
 public enum LiveMessageType {
-    /** As it was published. */
+    /** A newly published message. */
     UPDATE,
-    /** The newest retained of its subject, as the subscriber came. */
+    /** The subject's newest retained message at the time of subscribing. */
     SNAPSHOT,
-    /** What a returning subscriber missed. */
+    /** A message that the subscriber missed while it was disconnected. */
     RECOVERED,
-    /** One of the newest kept that a subscriber asked for. */
+    /** A message from the subject's history, which the subscriber requested. */
     HISTORICAL
 }

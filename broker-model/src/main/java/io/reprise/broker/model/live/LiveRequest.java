@@ -5,15 +5,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A wish to subscribe live. Immutable.
+ * A request for a live subscription. Immutable.
  *
- * @param filters made by {@link TopicFilter#ofDirectSubscriber}; 1 and more; a message that matches several comes once
- * @param start what comes first
- * @param conflation if above zero, at most the newest message of each subject in each such interval [spec 3.2]
- * @param bufferMessages how many may wait for it: past that the oldest direct ones are dropped, and with a guaranteed one the
- *     subscription ends, so that it recovers
- * @param bufferBytes the same in bytes, as quotas count them; one message always finds room
- * @param clientName for people
+ * @param filters one or more filters from {@link TopicFilter#ofDirectSubscriber}; a message that matches several is
+ *     delivered once
+ * @param start selects the initial messages
+ * @param conflation if positive, only the newest message of each subject is delivered in each interval of this length
+ * @param bufferMessages the maximum number of buffered messages. On overflow the oldest direct messages are dropped; if
+ *     a guaranteed message would be lost, the subscription ends so that the client can recover
+ * @param bufferBytes the same limit in bytes, measured as for quotas; a single message always fits
+ * @param clientName the name shown to administrators
  */
 public record LiveRequest(
         List<TopicFilter> filters,
@@ -38,7 +39,7 @@ public record LiveRequest(
         }
     }
 
-    /** With buffers of the usual size, not conflated. */
+    /** Returns a request with the default buffer limits and no conflation. */
     public static LiveRequest of(List<TopicFilter> filters, LiveStart start, String clientName) {
         return new LiveRequest(
                 filters, start, Duration.ZERO, DEFAULT_BUFFER_MESSAGES, DEFAULT_BUFFER_BYTES, clientName);

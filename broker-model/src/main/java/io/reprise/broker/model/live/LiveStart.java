@@ -1,17 +1,17 @@
 package io.reprise.broker.model.live;
 
-/** What a live subscriber gets before the live messages [spec 3.1, 3.2]. */
+/** Selects the initial messages, which a live subscriber receives before the live ones. See docs/snapshots.md. */
 public sealed interface LiveStart {
-    /** Of each matching subject the newest retained message, if there is one. */
+    /** The newest retained message of each matching subject, if it has one. */
     record Snapshot() implements LiveStart {}
 
-    /** Nothing. */
+    /** No initial messages. */
     record Nothing() implements LiveStart {}
 
     /**
-     * Of each matching subject the newest messages that are kept, oldest first; its snapshot if none is kept.
+     * The recent history of each matching subject, oldest first, or its snapshot if it has no history.
      *
-     * @param newest how many of each; 1 and more
+     * @param newest the maximum number of messages per subject; at least 1
      */
     record History(int newest) implements LiveStart {
         public History {
@@ -21,13 +21,17 @@ public sealed interface LiveStart {
         }
     }
 
-    /** What came after a position of the one subject that is subscribed to; else its snapshot. */
+    /**
+     * The messages after a position, for a subscription to a single subject. Falls back to the snapshot if they are
+     * unavailable.
+     */
     record AfterPosition(SubjectPosition position) implements LiveStart {}
 
     /**
-     * What came on all subjects after a message of the VPN, in the order of publication; else snapshots.
+     * The messages of all matching subjects after a message id, in publish order. Falls back to snapshots if they are
+     * unavailable.
      *
-     * @param msgId as {@code covers} of an event told it
+     * @param msgId the {@code covers} value of an earlier event
      */
     record AfterMessage(long msgId) implements LiveStart {}
 }

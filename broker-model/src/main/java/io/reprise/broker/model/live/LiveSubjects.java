@@ -4,16 +4,17 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.Optional;
 
-/** The live side of a VPN [spec 1.5, 3]. Thread-safe. */
+/** A VPN's live subscriptions, direct messages and snapshots; see docs/snapshots.md. Thread-safe. */
 public interface LiveSubjects {
     /**
-     * Subscribes: what {@link LiveRequest#start} asks for, then every later message, without a gap, nothing twice [spec 3.1].
-     * Returns at once; the first events are there soon.
+     * Opens a subscription. It delivers the initial messages that {@link LiveRequest#start} selects, then all later
+     * messages, without gaps or duplicates. Returns immediately; the first events arrive asynchronously.
      *
-     * @param ready called by a thread of the broker when something can be polled after nothing could, or the subscription has
-     *     ended; must return at once and not throw
-     * @throws io.reprise.broker.model.error.BrokerException {@code INVALID_PARAMETER} if {@link LiveStart.AfterPosition} goes with
-     *     several subjects or a wildcard; {@code VPN_DOWN}; then nothing has happened
+     * @param ready called on a broker thread when an event becomes available after there was none, or when the
+     *     subscription ends; it must not block or throw
+     * @throws io.reprise.broker.model.error.BrokerException {@code INVALID_PARAMETER} if {@link
+     *     LiveStart.AfterPosition} is combined with several subjects or a wildcard, or {@code VPN_DOWN}; nothing has
+     *     changed
      */
     LiveSubscription subscribe(LiveRequest request, Runnable ready);
 
@@ -27,25 +28,29 @@ public interface LiveSubjects {
     }
 
     /**
-     * Publishes a direct message [spec 1.5]: to direct subscribers, as its subject's snapshot if retained, and promoted to the
-     * endpoints and the replay log that attract it, as far as there is room. Never acknowledged, stored or waited for, save that with
-     * {@code promotionPolicy=backpressure} it waits for room for the promotion, at most {@code publishTimeout}.
+     * Publishes a direct message to live subscribers. A retained message becomes its subject's snapshot. The message is
+     * also promoted to the matching endpoints and the replay log, if they have room. The call does not wait for storage
+     * and gives no acknowledgement. With {@code promotionPolicy=backpressure} it waits up to {@code publishTimeout} for
+     * promotion capacity.
      *
-     * @throws io.reprise.broker.model.error.BrokerException if it can't be a message of this VPN (too big, not direct), or the VPN is
-     *     not served; then nothing has happened
+     * @throws io.reprise.broker.model.error.BrokerException if the message is too big or not direct, or the VPN is not
+     *     served; nothing has been published
      */
     void publish(Message direct);
 
-    /** The newest retained message; empty if there is none, or it has expired. May read from the database. */
+    /**
+     * Returns a subject's newest retained message; empty if there is none or it has expired. May read from the
+     * database.
+     */
     Optional<LiveMessage> snapshot(TopicName subject);
 
     /**
-     * Deletes the snapshot; whether there was one. Durable when it returns.
+     * Deletes a subject's snapshot durably, and returns whether it existed.
      *
-     * @throws io.reprise.broker.model.error.BrokerException if it could not be written
+     * @throws io.reprise.broker.model.error.BrokerException if the deletion could not be stored
      */
     boolean deleteSnapshot(TopicName subject);
 
-    /** At once. */
+    /** Returns the current statistics without blocking. */
     LiveStatistics statistics();
 }

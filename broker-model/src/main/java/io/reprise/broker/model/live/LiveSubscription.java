@@ -2,23 +2,26 @@ package io.reprise.broker.model.live;
 
 import org.jspecify.annotations.Nullable;
 
-/** A live subscriber's end of its stream. Thread-safe, but one thread polls at a time. */
+/** A live subscriber's stream of events. Thread-safe, but only one thread may poll at a time. */
 public interface LiveSubscription extends AutoCloseable {
     /**
-     * The next event; null if there is none now, or when it has ended. Reads from the database what is no longer in memory (of
-     * snapshots, history and recovery). If a message can't be had any more, the subscription ends with the reason: it never goes on
-     * with a hole.
+     * Returns the next event, or null if none is available or the subscription has ended. Snapshot, history and
+     * recovery messages that are no longer in memory are read from the database. If a message is no longer available,
+     * the subscription ends rather than leaving a gap.
      */
     @Nullable
     LiveEvent poll();
 
-    /** Whether the broker has ended it, and everything before was polled: the next {@link #poll} gives nothing, for ever. */
+    /**
+     * Returns whether the broker has ended the subscription and all its events have been polled. After that, {@link
+     * #poll} always returns null.
+     */
     boolean isEnded();
 
-    /** Why the broker ended it; empty while it lives. */
+    /** Returns why the broker ended the subscription; otherwise empty. */
     String endReason();
 
-    /** No more events. A second call does nothing. */
+    /** Ends the subscription. Idempotent. */
     @Override
     void close();
 }

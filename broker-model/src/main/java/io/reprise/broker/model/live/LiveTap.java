@@ -20,9 +20,11 @@ public interface LiveTap extends AutoCloseable {
     Snapshots change(List<TopicFilter> all, List<TopicFilter> directOnly, List<TopicFilter> snapshots);
 
     /**
-     * The next message, or null. Messages that followed a change are held back until its snapshots have been read.
+     * Returns the next message, or null. Messages that followed a change are held back until its snapshots have been
+     * read.
      *
-     * @throws io.reprise.broker.model.error.BrokerException {@code ACCESS_DENIED} or {@code VPN_DOWN} if the broker has ended the tap
+     * @throws io.reprise.broker.model.error.BrokerException {@code ACCESS_DENIED} or {@code VPN_DOWN} if the broker has
+     *     ended the tap
      */
     LiveEvent.@Nullable Received poll();
 

@@ -1,13 +1,13 @@
 package io.reprise.broker.model.live;
 
 /**
- * A place in the numbering of a subject [spec 3]. Immutable.
+ * A position in a subject's message sequence. Immutable.
  *
- * @param epoch which numbering; one that begins anew has a higher epoch than any before on its subject
- * @param seq the number of a guaranteed message in it, from 1; 0 = before the first
+ * @param epoch identifies the sequence; a restarted sequence has a higher epoch than all earlier ones of the subject
+ * @param seq the number of a guaranteed message within the epoch, starting at 1; 0 is before the first
  */
 public record SubjectPosition(long epoch, long seq) {
-    /** Of a subject on which nothing guaranteed is known. */
+    /** The position of a subject with no known guaranteed message. */
     public static final SubjectPosition NONE = new SubjectPosition(0, 0);
 
     public SubjectPosition {

@@ -1,4 +1,4 @@
-/** Live subscribers: direct messages and demoted copies, snapshots, history, recovery [spec 1.5, 3]. */
+/** Live subscriptions: direct and demoted messages, snapshots, history and recovery. See docs/snapshots.md. */
 @NullMarked
 package io.reprise.broker.model.live;
 

@@ -3,98 +3,83 @@ package io.reprise.broker.model.management;
 import java.util.Locale;
 
 /**
- * Every alarm: a condition that somebody should end, with a name that never changes (spec 5.6). {@code docs/events.md} comes from
- * here.
+ * The conditions that need an operator's attention. Their names never change. {@code docs/events.md} is generated from
+ * this enum.
  */
 public enum AlarmCode {
-    /** Of an endpoint. */
     MESSAGES_HELD(
             "endpoint",
             "Messages are held because they are corrupt, or their dead message queue is missing, disabled or full.",
             "Check `heldReason` on the messages in state `held`. Create, enable or drain the dead message"
                     + " queue, and they move automatically. Corrupt messages can only be deleted."),
-    /** Of a dead message queue. */
     DEAD_MESSAGE_QUEUE_FILLING(
             "queue",
             "A dead message queue uses more than 80 % of its quota.",
             "Check `deathReason` and `deathEndpointName`, then use `retryMsgs` or `deleteMsgs`, or raise "
                     + "`maxMsgSpoolUsage`. When the queue is full, dead messages are held on their source "
                     + "endpoints."),
-    /** Of an endpoint. */
     ENDPOINT_FILLING(
             "endpoint",
             "An endpoint uses more than 90 % of its quota.",
             "Check its `txFlows`, then start or add consumers, or raise `maxMsgSpoolUsage`. A full "
                     + "endpoint rejects new messages or dead-letters its oldest, depending on its settings."),
-    /** Of the VPN. */
     VPN_SPOOL_FILLING(
             "VPN",
             "The VPN uses more than 90 % of its quota.",
             "Find the large endpoints with `where=spooledBytes%3E…` and check their consumers, or raise "
                     + "the VPN's `maxMsgSpoolUsage`. A full VPN stores no new messages on any endpoint."),
-    /** Of the replay log. */
     REPLAY_LOG_FILLING(
             "replay log",
             "The replay log has reached 90 % of its quota, and its oldest messages are being trimmed.",
             "No action is needed if `oldestSpooledTime` is old enough. Otherwise raise `maxSpoolUsage` or"
                     + " narrow the topic filter. A running replay fails if its messages are trimmed."),
-    /** Of an activation. */
     ACTIVATION_PAUSED(
             "activation",
             "A bean was paused after consecutive delivery failures.",
             "Fix the errors shown in the server log, then call `activations/{activation}/resume`. With "
                     + "`failurePauseInterval`, the bean resumes automatically."),
-    /** Of an activation. */
     ACTIVATION_UNBOUND(
             "activation",
             "A bean cannot consume. Its endpoint may be missing, disabled or in use, or its replay was rejected.",
             "Fix the cause given in the detail. The bean retries every `setupInterval`. If it has given "
                     + "up, call `activations/{activation}/resume`."),
-    /** Of a REST consumer. */
     REST_CONSUMER_DOWN(
             "REST consumer",
             "A REST delivery point's target is unreachable or throttling. Messages wait without using up attempts.",
             "Start the target, or correct `remoteHost`, `remotePort`, `tlsEnabled` or its certificate. "
                     + "The target must be in `reprise.web.push.allowedTargets`. The broker retries every "
                     + "`retryDelay`."),
-    /** Of the VPN. */
     DATABASE_AWAY(
             "VPN",
             "The database is unavailable, read-only or failing to write.",
             "Start the database, or fix the cause given in the detail (address, credentials, disk space)."
                     + " Stored messages are safe, and the broker resumes automatically. Sends in progress may end "
                     + "with an unknown outcome."),
-    /** Of the VPN. */
     DATABASE_HISTORY_GROWS(
             "VPN",
             "InnoDB has more than a million undo records to purge. A long transaction is blocking the "
                     + "purge, so tables grow.",
             "Find the oldest transaction in `information_schema.innodb_trx` and end it. It is usually a "
                     + "dump or an idle session."),
-    /** Of the VPN. */
     VPN_NOT_SERVED(
             "VPN",
             "The VPN cannot start although the database is reachable.",
             "See the detail and the server log. The broker retries every second. If the stored data is "
                     + "corrupt, use the action `repairLog` or restore a backup."),
-    /** Of the VPN. */
     VPN_STANDS_BY(
             "VPN",
             "Another broker serves the VPN; this one stands by.",
             "This is normal on a standby. To make this broker active, stop the one named in the detail."),
-    /** Of the VPN. */
     CLOCK_REFUSED(
             "VPN",
             "The broker is ignoring a clock jump that the database's clock does not confirm.",
             "Synchronise the clocks of the broker and the database. Until they agree, the broker "
                     + "continues from its previous time."),
-    /** Of the VPN. */
     COMMITTER_STALLED(
             "VPN",
             "A commit has taken more than ten seconds and is blocking all writes to the VPN.",
             "Check the database for locks, a full disk, stalled replication or packet loss. If it is "
                     + "healthy, inspect `reprise-committer-<vpn>` in a thread dump."),
-    /** Of the VPN. */
     CHECKPOINT_LAGS(
             "VPN",
             "The checkpoint is more than 200,000 log entries behind.",
@@ -104,24 +89,20 @@ public enum AlarmCode {
             "VPN",
             "For a minute, the VPN has stored more than twice the bytes that it needs, plus 1 MiB.",
             "Search the server log for `checkpoint of VPN`, `reclaiming of VPN` and `compaction of VPN`, and check the database's load."),
-    /** Of the VPN. */
     BRANCH_UNDECIDED(
             "VPN",
             "An XA transaction has been in doubt for more than ten minutes.",
             "Make sure that its transaction manager is running recovery. In WildFly, use "
                     + "`/subsystem=transactions/log-store=log-store:probe`. Its messages stay locked and count "
                     + "towards quotas."),
-    /** Of an activation. */
     ACTIVATION_INVALID(
             "activation",
             "A message-driven bean is deployed but receives nothing, because its activation properties are invalid.",
             "Correct the properties that the detail names, and redeploy the application."),
-    /** Of an activation. */
     DESTINATION_SPLIT(
             "activation",
             "A bean consumes a destination from Reprise, while senders can still reach that destination on Artemis.",
             "The detail names each route to Artemis and its fix: replace mode, another connection factory, a bridge, or leaving the bean on Artemis."),
-    /** Of an endpoint. */
     REDELIVERY_UNBOUNDED(
             "endpoint",
             "A message has failed 10 or more times, and no limit will end its redelivery.",
@@ -150,12 +131,11 @@ public enum AlarmCode {
             "transaction record",
             "An outage outlasted the wait for the outcome of a one-phase commit, so WildFly keeps a heuristic record.",
             "Run the command in the detail to delete the record. The broker has applied all of the transaction or none, and holds nothing for it."),
-    /** Of a listener; shown in the default VPN. */
+    /** Reported in the default VPN, because listeners belong to the server. */
     LISTENER_DOWN(
             "listener",
             "An AMQP or MQTT port cannot be opened.",
             "Free the port or create the TLS context that the detail names. The broker retries every second."),
-    /** Of an endpoint. */
     CONSUMERS_LOST(
             "endpoint",
             "Ten or more remote connections were lost while one message was their oldest open delivery.",
@@ -175,22 +155,22 @@ public enum AlarmCode {
         this.whatToDo = whatToDo;
     }
 
-    /** Its name in answers, log lines and metrics. */
+    /** Returns the alarm's name in responses, log lines and metrics. */
     public String slug() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** What has it. */
+    /** Returns the kind of object that the alarm applies to, such as an endpoint or a VPN. */
     public String of() {
         return of;
     }
 
-    /** One sentence for people. */
+    /** Returns a short description. */
     public String text() {
         return text;
     }
 
-    /** What an operator does about it. */
+    /** Returns the recommended action for an operator. */
     public String whatToDo() {
         return whatToDo;
     }

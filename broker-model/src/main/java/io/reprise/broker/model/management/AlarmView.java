@@ -4,13 +4,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * An alarm that holds, or held a while ago.
+ * An active or recently cleared alarm.
  *
- * @param vpnName where
- * @param subject what has it, for people; empty for the VPN itself
- * @param detail what is the matter
- * @param since since when
- * @param cleared when it ended; empty while it holds
+ * @param vpnName the affected VPN
+ * @param subject the display name of the affected object; empty for the VPN itself
+ * @param detail describes the problem
+ * @param since when the alarm was raised
+ * @param cleared when it was cleared; empty while it is active
  */
 public record AlarmView(
         AlarmCode code, String vpnName, String subject, String detail, Instant since, Optional<Instant> cleared) {}

@@ -5,27 +5,27 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * A client of a VPN on this server at one moment: an activation, a connection, or a user of HTTP. Counters count since it was first seen
- * [spec 1.5].
+ * The current statistics of a VPN's client on this server: an activation, a connection or an HTTP user. The counters
+ * start when the client is first seen.
  *
- * @param name the activation's name, the connection's client identifier, or a user and where from
- * @param username who it is, if that is known; else empty
- * @param firstSeen when it was first seen
- * @param lastActive when it last came, went or published
- * @param flows that it has bound now
- * @param subscriptions that it has live now
- * @param publishedMsgs guaranteed ones stored, or admitted where that is enough
- * @param duplicateMsgs sent again, acknowledged and dropped
- * @param rejections guaranteed ones refused, by reason; only what occurred
- * @param directMsgs published direct
- * @param promotedMsgs of them stored for an endpoint or the replay log
- * @param promotionDiscards of them not stored, for want of room
- * @param presentedMsgs presented to it
- * @param redeliveredMsgs of them not for the first time
- * @param acknowledgedMsgs acknowledged by it, in a prepared branch too
- * @param liveMsgs handed to its live subscriptions
- * @param demotedMsgs of them published guaranteed
- * @param directDiscards direct ones lost in its own buffers
+ * @param name the activation's name, the connection's client identifier, or an HTTP user and its address
+ * @param username the client username; empty if unknown
+ * @param firstSeen when the client was first seen
+ * @param lastActive when it last connected, disconnected or published
+ * @param flows its bound flows
+ * @param subscriptions its live subscriptions
+ * @param publishedMsgs guaranteed messages that were stored, or admitted if the publisher does not wait for storage
+ * @param duplicateMsgs resent messages that were acknowledged and dropped
+ * @param rejections rejected guaranteed messages by reason, omitting zero counts
+ * @param directMsgs direct messages published
+ * @param promotedMsgs direct messages stored for an endpoint or the replay log
+ * @param promotionDiscards direct messages not stored because of insufficient capacity
+ * @param presentedMsgs messages presented to the client
+ * @param redeliveredMsgs presented messages that were redeliveries
+ * @param acknowledgedMsgs messages that it acknowledged, including those in a prepared branch
+ * @param liveMsgs messages delivered to its live subscriptions
+ * @param demotedMsgs guaranteed messages among {@code liveMsgs}
+ * @param directDiscards direct messages dropped from its buffers
  */
 public record ClientView(
         String name,
@@ -46,7 +46,7 @@ public record ClientView(
         long liveMsgs,
         long demotedMsgs,
         long directDiscards) {
-    /** Guaranteed messages refused to it, for all reasons. */
+    /** Returns the total number of the client's guaranteed messages that were rejected. */
     public long rejectedMsgs() {
         return rejections.values().stream().mapToLong(Long::longValue).sum();
     }

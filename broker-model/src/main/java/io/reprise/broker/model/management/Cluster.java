@@ -26,7 +26,7 @@ public interface Cluster {
     /** Returns the statistics of a REST delivery point, or of one of its parts, from the VPN's owner. */
     PushStatistics pushStatistics(String vpnName, ObjectName name);
 
-    /** Returns the means to call other nodes; empty on a single server. */
+    /** Returns the interface for calling other nodes; empty on a single server. */
     Optional<Calls> calls();
 
     /** Requests between nodes. Handlers and results run on threads that must not block. */

@@ -11,14 +11,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The durable endpoints of one VPN, for who makes and deletes them: an administrator, or a client as far as it may. Each change is durable
- * when its call returns, or has not happened and the call throws a {@link io.reprise.broker.model.error.BrokerException} that names the
- * object, the value and what is allowed; {@code ACCESS_DENIED} if a client may not. Thread-safe; changes are ordered with publishes by the
- * committer [LOG.md L6].
+ * Manages the durable endpoints of one VPN, for an administrator or for a client within its permissions. A change is
+ * durable when its call returns. A rejected change has no effect, and throws a {@link
+ * io.reprise.broker.model.error.BrokerException} that names the object and the actual and allowed values; the code is
+ * {@code ACCESS_DENIED} if the client lacks permission. Thread-safe; the committer orders changes with publishes
+ * [LOG.md L6].
  */
 public interface EndpointAdministration {
     /**
-     * Creates an endpoint with its subscriptions; a topic endpoint has one at most [spec 1.4]. What a client makes is its own.
+     * Creates an endpoint with its subscriptions. A topic endpoint has at most one subscription. A client owns the
+     * endpoints that it creates.
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code ALREADY_EXISTS}, {@code NOT_ALLOWED}
      */
@@ -35,7 +37,7 @@ public interface EndpointAdministration {
     @Forwarded(CHANGE)
     EndpointView changeEndpoint(EndpointKind kind, String name, EndpointSettings settings, long expectedVersion);
 
-    /** Deletes an endpoint, whatever its version. */
+    /** Deletes an endpoint without checking its version. */
     @Forwarded(CHANGE)
     default void deleteEndpoint(EndpointKind kind, String name) {
         deleteEndpoint(kind, name, -1);
@@ -54,10 +56,10 @@ public interface EndpointAdministration {
     Optional<EndpointView> endpoint(EndpointKind kind, String name);
 
     /**
-     * Adds a subscription; a topic endpoint that has one takes no other.
+     * Adds a subscription. A topic endpoint can have only one.
      *
-     * @throws io.reprise.broker.model.error.BrokerException {@code ALREADY_EXISTS}, {@code NOT_FOUND} (endpoint), {@code
-     *     NOT_ALLOWED}
+     * @throws io.reprise.broker.model.error.BrokerException {@code ALREADY_EXISTS}, {@code NOT_FOUND} (endpoint),
+     *     {@code NOT_ALLOWED}
      */
     @Forwarded(CHANGE)
     void addSubscription(EndpointKind kind, String name, TopicFilter filter);
@@ -70,7 +72,7 @@ public interface EndpointAdministration {
     @Forwarded(QUERY)
     default void requireSubscribe(TopicFilter filter) {}
 
-    /** Removes every message that is not in flight; how many that were. */
+    /** Removes every message that is not in flight, and returns the number removed. */
     @Forwarded(CHANGE)
     long purge(EndpointKind kind, String name);
 

@@ -10,18 +10,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The messages of one endpoint, for administrators. Thread-safe. What concerns many is done in batches of at most 1,000, each whole or
- * not at all, of the messages that were there at the call; if the database goes away in between, those before stay done and the call
- * throws. Every call throws {@link io.reprise.broker.model.error.BrokerException} {@code NOT_FOUND} if the endpoint does not exist, and
- * {@code INVALID_SELECTOR} for a bad selector before it does anything. An empty selector is all messages; selectors may name the
- * properties of a dead message.
+ * Administrative operations on the messages of one endpoint. Thread-safe.
+ *
+ * <p>A bulk operation covers the messages present at the time of the call, in atomic batches of at most 1,000. If the
+ * database fails part-way, the completed batches stay applied and the call throws.
+ *
+ * <p>Every call throws {@link io.reprise.broker.model.error.BrokerException} {@code NOT_FOUND} if the endpoint does not
+ * exist. An invalid selector causes {@code INVALID_SELECTOR} before anything changes. An empty selector matches all
+ * messages. Selectors may use the dead-letter properties.
  */
 public interface EndpointMessages {
     /**
-     * Messages in the order of their ids.
+     * Returns a page of messages in id order.
      *
-     * @param msgId exclusive; 0 for the first page
-     * @param limit 1–1,000; fewer are the end
+     * @param msgId the exclusive lower bound; 0 for the first page
+     * @param limit 1–1,000; a shorter result is the last page
      */
     @Forwarded(QUERY)
     List<MessageView> after(long msgId, int limit);
@@ -35,28 +38,31 @@ public interface EndpointMessages {
         throw new UnsupportedOperationException("content");
     }
 
-    /** How many there are. */
+    /** Returns the number of messages on the endpoint. */
     @Forwarded(QUERY)
     long count();
 
-    /** Sends dead messages back to where they died, as new: not delivered yet, their time to live from the beginning [spec 4.3]. */
+    /**
+     * Moves matching dead messages back to their source endpoints. Their delivery count and time to live start again.
+     */
     @Forwarded(CHANGE)
     RetryResult retry(String selector);
 
     /**
-     * The same with one.
+     * Retries one dead message.
      *
-     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}; {@code NOT_ALLOWED} with what is in its way
+     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}, or {@code NOT_ALLOWED} with the reason
+     *     why it cannot be retried
      */
     @Forwarded(CHANGE)
     void retryOne(long msgId);
 
-    /** Removes messages that are not in flight; how many that were. */
+    /** Removes the matching messages that are not in flight, and returns the number removed. */
     @Forwarded(CHANGE)
     long delete(String selector);
 
     /**
-     * The same with one.
+     * Removes one message.
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}; {@code NOT_ALLOWED} if it is in flight
      */
@@ -64,32 +70,34 @@ public interface EndpointMessages {
     void deleteOne(long msgId);
 
     /**
-     * Moves messages that are not in flight to the endpoint's dead message queue; how many went. What has no room there, or is not to
-     * be kept when it dies, stays.
+     * Moves the matching messages that are not in flight to the endpoint's dead message queue, and returns the number
+     * moved. A message stays if that queue has no room for it, or if it is ineligible for dead-lettering.
      *
-     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_ALLOWED} if the endpoint names no dead message queue
+     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_ALLOWED} if the endpoint has no dead message
+     *     queue
      */
     @Forwarded(CHANGE)
     long deadLetter(String selector);
 
     /**
-     * Appends one message of a queue to this endpoint, as a message of its own, not delivered yet; the queue keeps it.
+     * Copies a message from a queue to the end of this endpoint. The copy is a new, undelivered message, and the
+     * original stays on its queue.
      *
-     * @param queue which has it, or this endpoint itself
-     * @param id as {@link MessageView} shows it
-     * @return the id by which this endpoint's listing has the copy
-     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND} (the queue, or the message on it), {@code INVALID_PARAMETER}
-     *     for an id of another origin, or what this endpoint refuses it with
+     * @param queue the source queue, which may be this endpoint
+     * @param id the message's id, as shown by {@link MessageView}
+     * @return the id of the copy on this endpoint
+     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND} for the queue or the message, {@code
+     *     INVALID_PARAMETER} for an id of another origin, or the error with which this endpoint rejects the copy
      */
     @Forwarded(CHANGE)
     long copyFrom(String queue, ReplicationGroupMsgId id);
 
-    /** Delayed messages wait no longer; how many that were. */
+    /** Makes all delayed messages available now, and returns their number. */
     @Forwarded(CHANGE)
     long releaseDelayed();
 
     /**
-     * The same with one.
+     * Makes one delayed message available now.
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}; {@code NOT_ALLOWED} if it is not delayed
      */

@@ -1,30 +1,30 @@
 package io.reprise.broker.model.management;
 
 /**
- * An endpoint's figures at one moment. Gauges are exact; counters count since the broker started.
+ * The current statistics of an endpoint. Gauges are exact, and counters start when the broker starts.
  *
- * @param spooledMsgCount messages on the endpoint now, in flight ones too
+ * @param spooledMsgCount messages on the endpoint, including those in flight
  * @param spooledBytes quota used, in bytes
  * @param bufferedMsgCount prefetched messages
- * @param inFlightMsgCount presented and not settled
- * @param inDoubtMsgCount acknowledged in a prepared branch
+ * @param inFlightMsgCount messages presented but not settled
+ * @param inDoubtMsgCount messages acknowledged in a prepared branch
  * @param reservedMsgCount messages that prepared transactions will add
  * @param delayedMsgCount messages waiting for a delivery or redelivery delay
  * @param heldMsgCount messages that are corrupt or cannot be dead-lettered
- * @param bindCount flows bound
- * @param activeFlows flows that get messages
- * @param acceptedMsgs accepted since start
- * @param acknowledgedMsgs acknowledged since start
+ * @param bindCount bound flows
+ * @param activeFlows flows that are not standing by
+ * @param acceptedMsgs messages accepted
+ * @param acknowledgedMsgs messages acknowledged
  * @param redeliveredMsgs redeliveries since this broker began serving the VPN
- * @param expiredMsgs removed by their time to live since start
+ * @param expiredMsgs messages removed because their time to live expired
  * @param maxRedeliveryExceededMsgs messages that reached their delivery limit
  * @param consumerRejectedMsgs messages rejected by consumers
  * @param overflowedMsgs messages evicted because an endpoint was full
  * @param retriedMsgs dead messages returned to their source endpoints
- * @param discardedMsgs silently refused here since start
- * @param rejectedMsgs refused to their publisher by this endpoint since start
- * @param oldestMsgId 0 if empty
- * @param newestMsgId 0 if empty
+ * @param discardedMsgs messages that the endpoint did not accept, without failing the publish
+ * @param rejectedMsgs messages that the endpoint did not accept, failing the publish
+ * @param oldestMsgId 0 if the endpoint is empty
+ * @param newestMsgId 0 if the endpoint is empty
  */
 public record EndpointStatistics(
         long spooledMsgCount,

@@ -6,10 +6,10 @@ import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 
 /**
- * An endpoint's configuration at one moment.
+ * An endpoint's current configuration.
  *
- * @param version rises with every change; the ETag
- * @param subscriptions in the order of their text, without the implicit one to the queue's own network topic
+ * @param version increases with every change, and serves as the ETag
+ * @param subscriptions sorted by text; excludes a queue's implicit subscription to its own network topic
  */
 public record EndpointView(
         EndpointKind kind, String name, EndpointSettings settings, List<TopicFilter> subscriptions, long version) {}

@@ -3,22 +3,22 @@ package io.reprise.broker.model.management;
 import java.time.Instant;
 
 /**
- * A flow of an endpoint at one moment: one activation, or one consumer of a client [spec 1.4]. Counters count since it was bound.
+ * The current status of a flow. The counters start when it binds.
  *
- * @param id its number on the endpoint, in the order in which flows were bound since the broker serves the VPN
- * @param clientName whose it is
- * @param clientUsername who that is, if it is known; else empty
- * @param active whether it gets messages: on an exclusive endpoint the others stand by
- * @param bound since when
- * @param selector what it wants; empty for all
- * @param sessions how many it has open
- * @param prefetch how many messages each of them may have sent ahead; 0 on demand
- * @param maxUnacked how many it may have unacknowledged
- * @param bufferedMsgCount sent ahead to it and not presented
- * @param unackedMsgCount taken by it, presented or about to be, and not settled
- * @param presentedMsgs presented to it
- * @param redeliveredMsgs of them not for the first time
- * @param acknowledgedMsgs acknowledged by it, in a prepared branch too
+ * @param id the flow's number on the endpoint, assigned in bind order since this broker began serving the VPN
+ * @param clientName the consumer's display name
+ * @param clientUsername the consumer's username; empty if unknown
+ * @param active whether it receives messages; on an exclusive endpoint the other flows stand by
+ * @param bound when it was bound
+ * @param selector its message selector; empty for all messages
+ * @param sessions its open sessions
+ * @param prefetch the prefetch limit of each session; 0 if disabled
+ * @param maxUnacked the limit on its unacknowledged messages
+ * @param bufferedMsgCount messages prefetched but not presented
+ * @param unackedMsgCount messages taken or presented, but not settled
+ * @param presentedMsgs messages presented
+ * @param redeliveredMsgs presented messages that were redeliveries
+ * @param acknowledgedMsgs messages acknowledged, including those in a prepared branch
  */
 public record FlowView(
         long id,

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a repair of a VPN's log loses.
+ * The data that repairing a VPN's log would lose.
  *
  * @param entries the damaged entries that recovery needs
- * @param removedMsgs how many unreadable messages are removed from each endpoint, as far as the checkpoint knows them
+ * @param removedMsgs the number of unreadable messages to be removed from each endpoint, according to the checkpoint
  * @param failedReplays the endpoints whose running replay fails
  */
 public record LogDamage(List<Entry> entries, Map<String, Integer> removedMsgs, List<String> failedReplays) {

@@ -1,20 +1,20 @@
 package io.reprise.broker.model.management;
 
-/** Where a message on an endpoint is at one moment [spec 4.3]. */
+/** The state of a message on an endpoint; see docs/state-machine.md. */
 public enum MessageState {
-    /** Whoever asks next may get it. */
+    /** Available for delivery. */
     FREE("free"),
-    /** Sent ahead to a session, not presented. */
+    /** Prefetched for a session, but not presented. */
     BUFFERED("buffered"),
-    /** Presented, or being read for that, and not settled. */
+    /** Presented or being read for presentation, and not settled. */
     IN_FLIGHT("in-flight"),
     /** Acknowledged in a prepared branch that is undecided. */
     IN_DOUBT("in-doubt"),
-    /** Waits for its time after a failure. */
+    /** Waiting for a delivery or redelivery delay to end. */
     DELAYED("delayed"),
-    /** Damaged, or dead with nowhere to go. */
+    /** Corrupt, or due for dead-lettering while its dead message queue cannot accept it. */
     HELD("held"),
-    /** Its removal is on its way to the log. */
+    /** Its removal is being committed. */
     LEAVING("leaving");
 
     private final String text;
@@ -23,7 +23,7 @@ public enum MessageState {
         this.text = text;
     }
 
-    /** As the management API has it. */
+    /** Returns the value used in the management API. */
     public String text() {
         return text;
     }

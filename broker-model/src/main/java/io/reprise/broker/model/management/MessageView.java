@@ -6,21 +6,21 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import java.util.Optional;
 
 /**
- * A message on an endpoint at one moment, without its payload.
+ * The current status of a message on an endpoint, without its payload.
  *
- * @param msgId its id in the VPN
- * @param replicationGroupMsgId the same across logs; of a dead message the original's
- * @param topic where it was published to
- * @param sizeBytes what the quota counts
+ * @param msgId its id within the VPN
+ * @param replicationGroupMsgId its id across logs; for a dead message, that of the original
+ * @param topic the topic that it was published to
+ * @param sizeBytes the size charged to the quota
  * @param priority 0–9
- * @param spooledTimeMillis when the broker took it in, milliseconds of the epoch
- * @param expirationMillis when it expires here, milliseconds of the epoch; 0 = never
- * @param deliveryCount deliveries counted so far; 1 and more: the next is marked as redelivered
- * @param state where it is
- * @param delayedUntilMillis while it is delayed, until when, milliseconds of the epoch; else 0
- * @param heldReason while it is held, why, for people; else empty
- * @param deadLetter its first death, if it is on a dead message queue
- * @param lastFailure what a consumer last threw for it, if known
+ * @param spooledTimeMillis when the broker accepted it, in Unix milliseconds
+ * @param expirationMillis when it expires on this endpoint, in Unix milliseconds; 0 if never
+ * @param deliveryCount the deliveries counted so far; if positive, the next one is marked as redelivered
+ * @param state its current state
+ * @param delayedUntilMillis the end of its delay, in Unix milliseconds; 0 if it is not delayed
+ * @param heldReason why it is held; empty if it is not
+ * @param deadLetter details of its first dead-lettering, if it is on a dead message queue
+ * @param lastFailure the last exception that a consumer threw for it, if known
  */
 public record MessageView(
         long msgId,

@@ -1,10 +1,10 @@
 package io.reprise.broker.model.management;
 
-/** What happens to direct messages that endpoints or the replay log attract when storing can't keep up [spec 1.5]. */
+/** How direct messages that match endpoints or the replay log are handled when storage cannot keep up. */
 public enum PromotionPolicy {
-    /** Endpoints and log don't get them; that is counted. */
+    /** The messages are not stored, and are counted as discards. */
     DISCARD("discard"),
-    /** Their publisher waits for room. */
+    /** The publisher waits for capacity. */
     BACKPRESSURE("backpressure");
 
     private final String word;
@@ -13,7 +13,7 @@ public enum PromotionPolicy {
         this.word = word;
     }
 
-    /** Its value in the management API. */
+    /** Returns the value used in the management API. */
     public String word() {
         return word;
     }

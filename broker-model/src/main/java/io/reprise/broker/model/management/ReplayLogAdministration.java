@@ -11,31 +11,31 @@ import java.util.Optional;
 
 /** Configures and reads the replay log of one VPN. Thread-safe; each change is durable when its call returns. */
 public interface ReplayLogAdministration {
-    /** The VPN's replay log as configured; empty if it has none. */
+    /** Returns the configuration of the VPN's replay log; empty if it has none. */
     @Forwarded(QUERY)
     Optional<ReplayLogView> replayLogView();
 
     /**
      * Creates the replay log, without filters.
      *
-     * @throws io.reprise.broker.model.error.BrokerException {@code ALREADY_EXISTS}; {@code NOT_ALLOWED} if the VPN has another, or for
-     *     a log that is enabled without a quota
+     * @throws io.reprise.broker.model.error.BrokerException {@code ALREADY_EXISTS}; {@code NOT_ALLOWED} if the VPN has
+     *     a log of another name, or if the log is enabled without a quota
      */
     @Forwarded(CHANGE)
     ReplayLogView createReplayLog(String name, ReplayLogSettings settings);
 
     /**
-     * Changes the settings of the replay log; a quota below what it holds makes the oldest messages leave it.
+     * Changes the settings of the replay log. Lowering the quota below the current usage trims the oldest messages.
      *
      * @param expectedVersion the version it must still have, or -1 for any
-     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}, {@code VERSION_CONFLICT}; {@code NOT_ALLOWED} for a
-     *     log that is enabled without a quota
+     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}, {@code VERSION_CONFLICT}; {@code
+     *     NOT_ALLOWED} for a log that is enabled without a quota
      */
     @Forwarded(CHANGE)
     ReplayLogView changeReplayLog(String name, ReplayLogSettings settings, long expectedVersion);
 
     /**
-     * Deletes the replay log and all it holds; what an endpoint still owes stays there.
+     * Deletes the replay log and its content. Unacknowledged messages stay on their endpoints.
      *
      * @param expectedVersion the version it must still have, or -1 for any
      * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}, or {@code VERSION_CONFLICT}
@@ -44,7 +44,7 @@ public interface ReplayLogAdministration {
     void deleteReplayLog(String name, long expectedVersion);
 
     /**
-     * Adds a topic filter to the replay log, for what is published from now on.
+     * Adds a topic filter to the replay log. It applies only to messages published afterwards.
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code ALREADY_EXISTS}, {@code NOT_FOUND} (log)
      */
@@ -55,7 +55,10 @@ public interface ReplayLogAdministration {
     @Forwarded(CHANGE)
     void removeReplayLogFilter(String name, TopicFilter filter);
 
-    /** What the VPN's replay log holds. It need not exist: the calls say so. */
+    /**
+     * Returns access to the replay log's content. If the VPN has no replay log, the returned object's methods throw
+     * {@code NOT_FOUND}.
+     */
     @Forwarded(HANDLE)
     ReplayLog replayLog();
 }

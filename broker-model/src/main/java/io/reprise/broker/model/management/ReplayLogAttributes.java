@@ -4,9 +4,9 @@ import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
 
-/** Every setting of a replay log (spec 2.1); {@code docs/replay-log-settings.md} comes from here. */
+/** Declares the settings of a replay log. {@code docs/replay-log-settings.md} is generated from this class. */
 public final class ReplayLogAttributes {
-    /** All of them. */
+    /** All replay log attributes. */
     public static final AttributeList ALL = new AttributeList("replay log");
 
     public static final Attribute<Boolean> INGRESS_ENABLED = ALL.declare(

@@ -2,7 +2,7 @@ package io.reprise.broker.model.management;
 
 import io.reprise.broker.model.settings.NameRule;
 
-/** The name of a replay log: 1–185 characters, none of {@code * ? ' < > & ;}. A name exists only if it is valid. */
+/** The validated name of a replay log. It has 1–185 characters, and none of {@code * ? ' < > & ;}. */
 public record ReplayLogName(String text) {
     private static final NameRule RULE = new NameRule("replay log name", 185);
 

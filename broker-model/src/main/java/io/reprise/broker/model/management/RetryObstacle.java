@@ -1,18 +1,18 @@
 package io.reprise.broker.model.management;
 
-/** Why a message did not go back to where it died [spec 4.3]. */
+/** The reason why a message on a dead message queue could not be moved back to its source endpoint. */
 public enum RetryObstacle {
-    /** It did not die: somebody published it here. */
+    /** The message was published to this queue, not dead-lettered. */
     NOT_DEAD("not-dead"),
-    /** It is presented to somebody, in doubt, or gone meanwhile. */
+    /** The message is in flight, is in doubt, or has been removed. */
     NOT_FREE("not-free"),
-    /** The endpoint it died on exists no more. */
+    /** The source endpoint no longer exists. */
     ORIGIN_DELETED("origin-deleted"),
-    /** The endpoint it died on does not take it: it is full, takes none now, or allows smaller ones only. */
+    /** The source endpoint is full, has ingress disabled, or has a size limit that the message exceeds. */
     NO_ROOM("no-room"),
-    /** The endpoint it died on keeps last values only, and has a newer one. */
+    /** The source endpoint is a last-value queue that holds a newer message. */
     REPLACED("replaced"),
-    /** Its bytes are damaged. */
+    /** The stored message is corrupt. */
     DAMAGED("damaged");
 
     private final String text;
@@ -21,7 +21,7 @@ public enum RetryObstacle {
         this.text = text;
     }
 
-    /** As the management API has it. */
+    /** Returns the value used in the management API. */
     public String text() {
         return text;
     }

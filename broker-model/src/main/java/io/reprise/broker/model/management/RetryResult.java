@@ -3,10 +3,10 @@ package io.reprise.broker.model.management;
 import java.util.Map;
 
 /**
- * What became of dead messages that were to go back to where they died.
+ * The result of retrying dead messages.
  *
- * @param retried how many went
- * @param stayed how many stayed where they are, by why; without those of which none did
+ * @param retried the number moved back to their source endpoints
+ * @param stayed the number left on the dead message queue, by reason; zero counts are omitted
  */
 public record RetryResult(long retried, Map<RetryObstacle, Long> stayed) {
     public RetryResult {

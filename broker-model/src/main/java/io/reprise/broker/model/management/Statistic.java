@@ -94,12 +94,12 @@ public enum Statistic {
         return Stream.of(values()).filter(each -> each.scope != Scope.VPN).toList();
     }
 
-    /** Its name in the management API. */
+    /** Returns the name used in the management API. */
     public String attribute() {
         return attribute;
     }
 
-    /** Whether clearing the statistics sets it to zero. */
+    /** Returns whether clearing the statistics sets this one to zero. */
     public boolean isResettable() {
         return reset == Reset.YES;
     }

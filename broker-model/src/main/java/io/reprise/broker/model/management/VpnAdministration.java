@@ -12,19 +12,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One VPN's settings, endpoints and figures, for administrators. Each change is durable when its call returns, or has not happened and
- * the call throws a {@link io.reprise.broker.model.error.BrokerException} that names the object, the value and what is
- * allowed. Thread-safe; changes are ordered with publishes by the committer [LOG.md L6].
+ * Administers one VPN's settings and endpoints, and reads its statistics. A change is durable when its call returns. A
+ * rejected change has no effect, and throws a {@link io.reprise.broker.model.error.BrokerException} that names the
+ * object and the actual and allowed values. Thread-safe; the committer orders changes with publishes [LOG.md L6].
  */
 public interface VpnAdministration extends VpnEndpoints, ReplayLogAdministration {
     String vpnName();
 
-    /** Rates and resettable counters. Fails like a change if the VPN is not served here. */
+    /** Returns the rates and resettable counters. Throws if this server does not serve the VPN. */
     default VpnTraffic traffic() {
         throw new BrokerException(ErrorCode.NOT_SUPPORTED, "This implementation has no traffic statistics");
     }
 
-    /** The VPN's own settings. */
+    /** Returns the VPN's own settings. */
     VpnView vpn();
 
     /**
@@ -35,7 +35,10 @@ public interface VpnAdministration extends VpnEndpoints, ReplayLogAdministration
      */
     VpnView changeVpn(VpnSettings settings, long expectedVersion);
 
-    /** The messages of an endpoint. It need not exist: the calls say so. */
+    /**
+     * Returns access to an endpoint's messages. If the endpoint does not exist, the returned object's methods throw
+     * {@code NOT_FOUND}.
+     */
     EndpointMessages messages(EndpointKind kind, String name);
 
     @Override
@@ -43,19 +46,18 @@ public interface VpnAdministration extends VpnEndpoints, ReplayLogAdministration
         return messages(kind, name).delete("");
     }
 
-    /** What else the VPN holds: ACL profiles, client usernames. */
+    /** Returns the VPN's other configuration objects, such as ACL profiles and client usernames. */
     VpnObjects objects();
 
     /**
-     * The snapshots whose subjects come after {@code afterSubject}, in the order of subjects [spec 3.1]; one that has just expired may be
-     * among them.
+     * Returns a page of snapshots, sorted by subject. It may include a snapshot that has just expired.
      *
-     * @param afterSubject exclusive; empty for the first page
-     * @param limit 1 and more
+     * @param afterSubject the exclusive lower bound; empty for the first page
+     * @param limit at least 1
      */
     List<SnapshotView> snapshots(String afterSubject, int limit);
 
-    /** The snapshot of one subject. */
+    /** Returns the snapshot of one subject. */
     Optional<SnapshotView> snapshot(String subject);
 
     /**
@@ -75,33 +77,33 @@ public interface VpnAdministration extends VpnEndpoints, ReplayLogAdministration
      * Discards the damaged log entries that keep the VPN from starting. It then starts in the background.
      *
      * @param dryRun whether only to report the loss
-     * @return what is lost; {@link LogDamage#NONE} if the VPN is running
+     * @return the lost data; {@link LogDamage#NONE} if the VPN is running
      */
     default LogDamage repairLog(boolean dryRun) {
         throw new UnsupportedOperationException("repairLog");
     }
 
     /**
-     * The flows bound to an endpoint, in the order in which they were; at once, also while the database is away.
+     * Returns an endpoint's flows in bind order. Does not block, even if the database is unavailable.
      *
-     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}, or as a change of a VPN that is not served here
+     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}, or if this server does not serve the VPN
      */
     List<FlowView> flows(EndpointKind kind, String name);
 
-    /** The clients that are here, or were lately, in the order of their names; at once. */
+    /** Returns the current and recent clients, sorted by name. Does not block. */
     List<ClientView> clients();
 
     /** @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND} */
     ClientView client(String name);
 
-    /** Messages refused to their publishers since start, by reason; only what occurred. */
+    /** Returns the number of rejected publishes since start-up, by reason. Zero counts are omitted. */
     Map<ErrorCode, Long> rejections();
 
-    /** The figures after the last entry, at once, also while the database is away. */
+    /** Returns the statistics as of the last log entry. Does not block, even if the database is unavailable. */
     VpnStatistics statistics();
 
     /**
-     * The records of the client sessions. Each recovery of the VPN gives a new instance.
+     * Returns the records of the client sessions. Each recovery of the VPN creates a new instance.
      *
      * @throws io.reprise.broker.model.error.BrokerException if the VPN is not served here
      */
@@ -110,7 +112,7 @@ public interface VpnAdministration extends VpnEndpoints, ReplayLogAdministration
     }
 
     /**
-     * Whether a queue still has a message to deliver. Waits for the commit in progress.
+     * Returns whether a queue still has the given message to deliver. Waits for the commit in progress.
      *
      * @param replay as {@link io.reprise.broker.model.delivery.Delivery#replay}
      */

@@ -5,9 +5,9 @@ import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
 import io.reprise.broker.model.settings.SempDefaults;
 
-/** Every setting of a VPN (spec 1.1, 1.5); {@code docs/vpn-settings.md} comes from here. */
+/** Declares the settings of a VPN. {@code docs/vpn-settings.md} is generated from this class. */
 public final class VpnAttributes {
-    /** All of them. */
+    /** All VPN attributes. */
     public static final AttributeList ALL = SempDefaults.listFor("VPN");
 
     public static final Attribute<Boolean> ENABLED = ALL.declare(

@@ -11,15 +11,15 @@ import java.util.List;
 /** Adds listing and unsubscribing to the operations on a VPN's durable endpoints. Listing needs an administrator. */
 public interface VpnEndpoints extends EndpointAdministration {
     /**
-     * The endpoints of a kind whose names come after {@code afterName}, in the order of names.
+     * Returns a page of the endpoints of one kind, sorted by name.
      *
-     * @param afterName exclusive; empty for the first page
-     * @param limit 1 and more
+     * @param afterName the exclusive lower bound; empty for the first page
+     * @param limit at least 1
      */
     @Forwarded(QUERY)
     List<EndpointView> endpoints(EndpointKind kind, String afterName, int limit);
 
-    /** How many endpoints of a kind there are. */
+    /** Returns the number of endpoints of one kind. */
     @Forwarded(QUERY)
     int endpointCount(EndpointKind kind);
 

@@ -6,82 +6,82 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * The settings of one VPN, all of them, each within its range (spec 1.1). Immutable.
+ * The complete, validated settings of a VPN. Immutable.
  *
- * @param values of {@link VpnAttributes}
+ * @param values the values of the {@link VpnAttributes}
  */
 public record VpnSettings(AttributeValues values) {
     private static final long BYTES_PER_MB = 1_000_000;
 
-    /** What a VPN has of which nobody said more. */
     public static final VpnSettings DEFAULTS = new VpnSettings(VpnAttributes.ALL.defaults());
 
     /**
-     * These settings with a JSON object's attributes changed; names are the management API's.
+     * Returns a copy with the attributes of a JSON object applied. The keys are the management API's names.
      *
      * @param change values are Boolean, Number or String
-     * @throws io.reprise.broker.model.settings.InvalidSettingsException naming every attribute that is unknown or out of range
+     * @throws io.reprise.broker.model.settings.InvalidSettingsException listing every attribute that is unknown or out
+     *     of range
      */
     public VpnSettings with(Map<String, ?> change) {
         return new VpnSettings(values.with(change));
     }
 
-    /** These settings with one attribute changed. */
+    /** Returns a copy with one attribute changed. */
     public <T> VpnSettings with(Attribute<T> attribute, T value) {
         return new VpnSettings(values.with(attribute, value));
     }
 
-    /** The JSON object: every attribute in the declared order. */
+    /** Returns the JSON form, with every attribute in declaration order. */
     public Map<String, Object> toMap() {
         return values.toMap();
     }
 
-    /** Whether clients may use it. */
+    /** Returns whether clients may use the VPN. */
     public boolean enabled() {
         return values.get(VpnAttributes.ENABLED);
     }
 
-    /** The quota of all endpoints together, bytes; 0 = unlimited. */
+    /** Returns the combined quota of all endpoints; 0 means no limit. */
     public long maxSpoolBytes() {
         return values.get(VpnAttributes.MAX_SPOOL_USAGE) * BYTES_PER_MB;
     }
 
-    /** Whether a message that no endpoint attracts is refused to its publisher. */
+    /** Returns whether a publish fails if no endpoint matches its topic. */
     public boolean rejectsUnmatched() {
         return values.get(VpnAttributes.REJECT_UNMATCHED);
     }
 
-    /** What happens to direct messages that endpoints attract when storing can't keep up. */
+    /** Returns how direct messages for endpoints are handled when storage cannot keep up. */
     public PromotionPolicy promotionPolicy() {
         return values.get(VpnAttributes.PROMOTION_POLICY);
     }
 
-    /** How long a retained message is its subject's snapshot; zero = for ever. */
+    /** Returns the lifetime of a snapshot; zero means no limit. */
     public Duration snapshotExpireTime() {
         return Duration.ofSeconds(values.get(VpnAttributes.SNAPSHOT_EXPIRE_TIME));
     }
 
-    /** Of how many snapshots the content is kept in memory. */
+    /** Returns the maximum number of snapshots whose content is cached in memory. */
     public long maxSnapshots() {
         return values.get(VpnAttributes.MAX_SNAPSHOTS);
     }
 
-    /** How much of it, bytes. */
+    /** Returns the maximum total size of the snapshots cached in memory. */
     public long maxSnapshotBytes() {
         return values.get(VpnAttributes.MAX_SNAPSHOT_BYTES);
     }
 
-    /** How long a message is kept for history and recovery; zero = not at all. */
+    /** Returns how long a message is kept for history and recovery; zero keeps none. */
     public Duration cacheExpireTime() {
         return Duration.ofSeconds(values.get(VpnAttributes.CACHE_EXPIRE_TIME));
     }
 
-    /** How many of a subject are. */
+    /** Returns the maximum number of history messages per subject. */
     public int maxCachedMessagesPerSubject() {
         return Math.toIntExact(values.get(VpnAttributes.MAX_CACHED_MESSAGES));
     }
 
-    /** How much on all subjects together, bytes. */
+    /** Returns the maximum total size of the history of all subjects. */
     public long maxCacheBytes() {
         return values.get(VpnAttributes.MAX_CACHE_BYTES);
     }

@@ -1,9 +1,9 @@
 package io.reprise.broker.model.management;
 
 /**
- * A VPN's own configuration at one moment.
+ * A VPN's current settings.
  *
- * @param origin the first half of its {@code replicationGroupMsgId}s [spec 1.2]
- * @param version rises with every change; the ETag
+ * @param origin the first half of the VPN's {@code replicationGroupMsgId} values
+ * @param version increases with every change, and serves as the ETag
  */
 public record VpnView(String name, long origin, VpnSettings settings, long version) {}

@@ -1,4 +1,4 @@
-/** What an administrator creates, changes, reads and counts. */
+/** The management SPI: administration interfaces, settings, statistics, alarms and events. */
 @NullMarked
 package io.reprise.broker.model.management;
 

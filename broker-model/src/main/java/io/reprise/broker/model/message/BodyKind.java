@@ -1,12 +1,15 @@
 package io.reprise.broker.model.message;
 
-/** The Jakarta Messaging body of a message, and how its bytes are to be read [JMS 3.1 §3.11]. The codes are part of the stored format. */
+/**
+ * The Jakarta Messaging body type of a message, which determines how its bytes are decoded [JMS 3.1 §3.11]. The codes
+ * are part of the stored format.
+ */
 public enum BodyKind {
     /** No body: {@code jakarta.jms.Message}. */
     NONE(0),
     /** UTF-8 text. */
     TEXT(1),
-    /** The bytes themselves. */
+    /** Raw bytes. */
     BYTES(2),
     /** Name–value pairs in {@link TypedValues} encoding. */
     MAP(3),
@@ -21,15 +24,15 @@ public enum BodyKind {
         this.code = code;
     }
 
-    /** The stored code, 0–5. */
+    /** Returns the stored code, 0–5. */
     public int code() {
         return code;
     }
 
     /**
-     * The kind of a stored code.
+     * Returns the kind for a stored code.
      *
-     * @throws MalformedWireException if it is none
+     * @throws MalformedWireException if the code is unknown
      */
     public static BodyKind ofCode(int code) {
         return switch (code) {

@@ -1,12 +1,10 @@
 package io.reprise.broker.model.message;
 
-/**
- * How a message is published and delivered (spec 1.5). Stored by ordinal: the order is part of the format, new ones go to the end.
- */
+/** The delivery guarantee of a message. The ordinals are stored, so add new constants only at the end. */
 public enum DeliveryMode {
-    /** Never acknowledged, never blocks, not stored as such. */
+    /** Best effort. The send is not acknowledged, and the message is stored only if it is promoted. */
     DIRECT("Direct"),
-    /** Guaranteed; a send returns after admission, storing follows with the next commit. */
+    /** Guaranteed. A send returns once the message is admitted, and the next commit stores it. */
     NON_PERSISTENT("Non-Persistent"),
     /** Guaranteed; a send returns when it is stored durably. */
     PERSISTENT("Persistent");
@@ -17,7 +15,7 @@ public enum DeliveryMode {
         this.headerName = headerName;
     }
 
-    /** The value of the HTTP header {@code Solace-Delivery-Mode} (spec 5.2). */
+    /** Returns the value of the HTTP header {@code Solace-Delivery-Mode}. */
     public String headerName() {
         return headerName;
     }
@@ -26,12 +24,12 @@ public enum DeliveryMode {
         return this != DIRECT;
     }
 
-    /** The mode in which an endpoint gets it: a direct message is promoted. */
+    /** Returns the mode in which an endpoint stores the message. A direct message is promoted to non-persistent. */
     public DeliveryMode onEndpoint() {
         return this == DIRECT ? NON_PERSISTENT : this;
     }
 
-    /** The mode that an endpoint's consumer sees: promotion makes a direct message non-persistent. */
+    /** Returns the mode that an endpoint's consumer sees. Promotion makes a direct message non-persistent. */
     public DeliveryMode promoted() {
         return this == DIRECT ? NON_PERSISTENT : this;
     }

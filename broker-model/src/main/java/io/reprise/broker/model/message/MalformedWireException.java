@@ -1,6 +1,6 @@
 package io.reprise.broker.model.message;
 
-/** Stored bytes that don't follow the stored format: the message or entry they belong to is damaged. */
+/** Thrown when stored bytes do not follow the stored format, which means that their message or log entry is corrupt. */
 public final class MalformedWireException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -6,30 +6,32 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message as its publisher made it: stored and delivered unmodified [spec 1.2]. Immutable; whoever builds one gives its
- * arrays and map away, and whoever reads one must not change them (a consumer's changes never leak into the stored copy).
+ * A message as published. The broker stores and delivers it unmodified. It is immutable by convention: the arrays and
+ * the map are not copied, so neither the creator nor a reader may change them.
  *
- * @param topic where it was published to; a queue's network topic for a message sent to a queue
- * @param deliveryMode as published
+ * @param topic the topic that it was published to; for a message sent to a queue, the queue's network topic
+ * @param deliveryMode the mode chosen by the publisher
  * @param priority 0–9
- * @param ttlMillis time to live from publishing, 0 = for ever
- * @param deliveryTimeMillis {@code JMSDeliveryTime}: not delivered before, milliseconds of the epoch; 0 = at once [JMS 3.1 §3.4.13]
- * @param dmqEligible whether it may go to a dead message queue
- * @param retained whether it becomes its subject's snapshot [spec 3.1]
- * @param messageId {@code JMSMessageID}, given on the sender's side
- * @param senderTimestampMillis {@code JMSTimestamp}, 0 = none
- * @param correlationId {@code JMSCorrelationID}; bytes form as the provider's text
+ * @param ttlMillis the time to live, measured from publishing; 0 means no limit
+ * @param deliveryTimeMillis {@code JMSDeliveryTime}, the earliest delivery time in Unix milliseconds; 0 for no delay
+ *     [JMS 3.1 §3.4.13]
+ * @param dmqEligible whether it may be moved to a dead message queue
+ * @param retained whether it becomes its subject's snapshot
+ * @param messageId {@code JMSMessageID}, assigned by the sender
+ * @param senderTimestampMillis {@code JMSTimestamp}; 0 if absent
+ * @param correlationId {@code JMSCorrelationID}; a binary id is held in the provider's text form
  * @param replyTo a topic name or a queue's network topic
  * @param type {@code JMSType}
- * @param contentType MIME type of the body
- * @param closure MigratoryData's closure, milliseconds or text as the publisher gave it
- * @param publisher dedupe identity, or none
- * @param properties user properties: Boolean, Byte, Short, Integer, Long, Float, Double, String; insertion order kept
- * @param bodyKind how to read {@code body}
- * @param body the body's bytes, empty if none
- * @param qos the highest MQTT quality of service at which it is delivered: that of an MQTT publisher, otherwise {@link #MAX_QOS}
+ * @param contentType the MIME type of the body
+ * @param closure the publisher's text for correlating the response, as in MigratoryData
+ * @param publisher the publisher id and sequence for duplicate detection; null if absent
+ * @param properties user properties in insertion order: Boolean, Byte, Short, Integer, Long, Float, Double or String
+ * @param bodyKind how to decode {@code body}
+ * @param body the body's bytes; empty if there is no body
+ * @param qos the highest MQTT quality of service at which it is delivered: that of an MQTT publisher, otherwise {@link
+ *     #MAX_QOS}
  * @param origin identifies the publishing client, so that its no-local subscriptions can skip the message
- * @param envelope what only the publisher's protocol can represent
+ * @param envelope protocol-specific data that has no field here
  */
 public record Message(
         TopicName topic,
@@ -54,13 +56,12 @@ public record Message(
         @Nullable String origin,
         @Nullable Envelope envelope) {
 
-    /** The priority of a message that names none. */
     public static final int DEFAULT_PRIORITY = 4;
 
-    /** The highest priority; larger ones are clamped to it. */
+    /** The highest priority. The builder clamps larger values to it. */
     public static final int MAX_PRIORITY = 9;
 
-    /** Exactly once. */
+    /** The MQTT quality of service for exactly-once delivery. */
     public static final int MAX_QOS = 2;
 
     public Message {
@@ -127,12 +128,12 @@ public record Message(
                 null);
     }
 
-    /** A builder for a persistent message to {@code topic} with default priority and no body. */
+    /** Returns a builder for a persistent message to {@code topic}, with the default priority and no body. */
     public static MessageBuilder to(TopicName topic) {
         return new MessageBuilder(topic);
     }
 
-    /** Whether it deletes its subject's snapshot instead of becoming it: an empty retained MQTT message [MQTT-3.3.1-6]. */
+    /** Returns whether this is an empty retained MQTT message, which deletes its subject's snapshot [MQTT-3.3.1-6]. */
     public boolean deletesSnapshot() {
         return retained && body.length == 0 && envelope != null && envelope.protocol() == Envelope.Protocol.MQTT;
     }
@@ -142,12 +143,12 @@ public record Message(
         return retained && !topic.isQueueTopic() && !topic.isTemporaryDestination();
     }
 
-    /** The same message in another mode. */
+    /** Returns a copy with another delivery mode. */
     public Message withDeliveryMode(DeliveryMode mode) {
         return with(mode, publisher);
     }
 
-    /** The same message as a user's, whoever commits it: its publisher is that user's. */
+    /** Returns a copy whose publisher id is scoped to the given user, rather than to the user that commits it. */
     public Message of(String username) {
         return publisher == null
                 ? this
@@ -180,8 +181,8 @@ public record Message(
     }
 
     /**
-     * What quotas count [spec 1.4]: body + properties + topic + origin + envelope, in bytes. Strings count as their UTF-8 length at three bytes a
-     * character at most, other values as their width.
+     * Returns the size charged to quotas: the body, properties, topic, origin and envelope. Property names, string
+     * values and the origin count as one byte per character.
      */
     public int sizeBytes() {
         int size = body.length + topic.utf8Length();

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a {@link Message}. One thread; may be used once. */
+/** Builds a {@link Message}. Not thread-safe; use an instance only once. */
 public final class MessageBuilder {
     private static final byte[] NO_BYTES = {};
 
@@ -40,7 +40,7 @@ public final class MessageBuilder {
         return this;
     }
 
-    /** 0–9; larger is clamped to 9, smaller to 0. */
+    /** Sets the priority, clamped to 0–9. */
     public MessageBuilder priority(int value) {
         priority = Math.max(0, Math.min(Message.MAX_PRIORITY, value));
         return this;
@@ -51,7 +51,7 @@ public final class MessageBuilder {
         return this;
     }
 
-    /** Not delivered before then, milliseconds of the epoch; 0 = at once. */
+    /** Sets the earliest delivery time in Unix milliseconds; 0 for no delay. */
     public MessageBuilder deliveryTimeMillis(long value) {
         deliveryTimeMillis = value;
         return this;
@@ -107,7 +107,7 @@ public final class MessageBuilder {
         return this;
     }
 
-    /** Takes the map over. */
+    /** Sets the user properties. The map is not copied, so the caller must not change it afterwards. */
     public MessageBuilder properties(Map<String, Object> value) {
         properties = value;
         return this;
@@ -122,7 +122,10 @@ public final class MessageBuilder {
         return this;
     }
 
-    /** @throws io.reprise.broker.model.error.BrokerException {@code INVALID_PARAMETER} if it has no UTF-8 form */
+    /**
+     * @throws io.reprise.broker.model.error.BrokerException {@code INVALID_PARAMETER} if the text has an unpaired
+     *     surrogate
+     */
     public MessageBuilder text(String value) {
         return body(BodyKind.TEXT, Utf8Text.encode(value));
     }
@@ -131,7 +134,7 @@ public final class MessageBuilder {
         return body(BodyKind.BYTES, value);
     }
 
-    /** Takes the array over. */
+    /** Sets the body. The array is not copied, so the caller must not change it afterwards. */
     public MessageBuilder body(BodyKind kind, byte[] value) {
         bodyKind = kind;
         body = value;

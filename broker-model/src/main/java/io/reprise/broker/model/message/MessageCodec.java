@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored form of a {@link Message}, self-contained and versioned: what lies in an entry's body. Encoding runs on the
- * publisher's thread, decoding on the consumer's.
+ * Encodes and decodes the self-contained, versioned form in which a {@link Message} is stored in a log entry's body.
+ * Encoding runs on the publisher's thread, and decoding on the consumer's.
  */
 public final class MessageCodec {
     private static final int VERSION = 1;
@@ -28,7 +28,6 @@ public final class MessageCodec {
 
     private MessageCodec() {}
 
-    /** Encodes a message. */
     public static byte[] encode(Message message) {
         WireWriter out = new WireWriter(160);
         out.writeByte(VERSION);
@@ -58,9 +57,9 @@ public final class MessageCodec {
     }
 
     /**
-     * Decodes what {@link #encode} made.
+     * Decodes the output of {@link #encode}.
      *
-     * @throws MalformedWireException if the bytes are damaged or of an unknown version
+     * @throws MalformedWireException if the bytes are corrupt or have an unknown version
      */
     public static Message decode(byte[] encoded) {
         WireReader in = new WireReader(encoded);
@@ -73,7 +72,7 @@ public final class MessageCodec {
             in.requireEnd();
             return message;
         } catch (IllegalArgumentException | BrokerException e) {
-            // a value that no publisher could have given: a topic with NUL, an empty publisher id
+            // A valid message cannot contain this value, for example a topic with NUL or an empty publisher id.
             throw new MalformedWireException("message with a damaged field: " + e.getMessage(), e);
         }
     }
@@ -165,7 +164,7 @@ public final class MessageCodec {
         return modes[ordinal];
     }
 
-    /** The builder would clamp it. */
+    /** Checks the range here, because the builder would silently clamp a corrupt value. */
     private static int priority(int stored) {
         if (stored > Message.MAX_PRIORITY) {
             throw new MalformedWireException("priority " + stored + ", allowed 0-" + Message.MAX_PRIORITY);
@@ -173,7 +172,7 @@ public final class MessageCodec {
         return stored;
     }
 
-    @SuppressWarnings({"NullAway", "unchecked"}) // a user property is never null: refused where it is set
+    @SuppressWarnings({"NullAway", "unchecked"}) // null user properties are rejected when they are set
     private static Map<String, Object> nonNull(Map<String, @Nullable Object> values) {
         if (values.containsValue(null)) {
             throw new MalformedWireException("a user property is null");

@@ -3,15 +3,16 @@ package io.reprise.broker.model.message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A publisher's identity and its own sequence number for one message, by which a re-sent one is known [spec 1.2].
+ * The publisher id and sequence number by which the broker detects a resent message.
  *
  * @param publisherId 1–100 characters
- * @param sequence 0 and more, rising by one for each new message of that publisher
- * @param username whose publisher it is, where another commits it; null if who does is that. Not stored with the message
+ * @param sequence non-negative; increases by one with each new message of the publisher
+ * @param username the user that the publisher id belongs to; null for the user that commits the message. It is not
+ *     stored with the message
  */
 public record PublisherStamp(
         String publisherId, long sequence, @Nullable String username) {
-    /** Of a publisher of who commits it. */
+    /** Creates a stamp that belongs to the user that commits the message. */
     public PublisherStamp(String publisherId, long sequence) {
         this(publisherId, sequence, null);
     }

@@ -7,10 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A message's identity on every endpoint, in the log and on replay (spec 1.2). Its text is {@code rmid1:} and 32 hex digits in groups
- * of 5, 11, 8 and 8: the origin, then the message id.
+ * A message's id, which is the same on every endpoint, in the log and on replay. Its text form is {@code rmid1:}
+ * followed by 32 hex digits in groups of 5, 11, 8 and 8: first the origin, then the message id.
  *
- * @param origin the random origin of the VPN's sequence; all 64 bits count
+ * @param origin the random 64-bit value that identifies the VPN's id sequence
  * @param msgId the position in that sequence
  */
 public record ReplicationGroupMsgId(long origin, long msgId) {
@@ -19,7 +19,7 @@ public record ReplicationGroupMsgId(long origin, long msgId) {
             Pattern.compile(PREFIX + "(\\p{XDigit}{5})-(\\p{XDigit}{11})-(\\p{XDigit}{8})-(\\p{XDigit}{8})");
 
     /**
-     * Reads the text form; hex digits may be of either case.
+     * Parses the text form, accepting hex digits in either case.
      *
      * @throws BrokerException INVALID_PARAMETER if it is malformed
      */
@@ -37,7 +37,7 @@ public record ReplicationGroupMsgId(long origin, long msgId) {
                 HexFormat.fromHexDigitsToLong(matcher.group(3) + matcher.group(4)));
     }
 
-    /** The text form, 41 characters, lower case. */
+    /** Returns the text form, which has 41 characters in lower case. */
     public String format() {
         String hex = HexFormat.of().toHexDigits(origin) + HexFormat.of().toHexDigits(msgId);
         return PREFIX
@@ -51,9 +51,9 @@ public record ReplicationGroupMsgId(long origin, long msgId) {
     }
 
     /**
-     * Whether this message came after {@code other} in the VPN's order.
+     * Returns whether this message follows {@code other} in the VPN's order.
      *
-     * @throws BrokerException INVALID_PARAMETER if the origins differ: such ids have no order
+     * @throws BrokerException INVALID_PARAMETER if the origins differ, because such ids cannot be compared
      */
     public boolean isAfter(ReplicationGroupMsgId other) {
         if (origin != other.origin) {

@@ -7,19 +7,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that Jakarta Messaging knows [JMS 3.1 §3.5.4, §3.11.3], each with a tag, so that a property, map entry or stream
- * item comes back with its own type: null, Boolean, Byte, Short, Character, Integer, Long, Float, Double, String, byte[].
+ * Encodes the Jakarta Messaging value types [JMS 3.1 §3.5.4, §3.11.3]: null, Boolean, Byte, Short, Character, Integer,
+ * Long, Float, Double, String and byte[]. Each value has a type tag, so that a property, map entry or stream item is
+ * decoded with its original type.
  */
 public final class TypedValues {
     private TypedValues() {}
 
-    /** Appends the pairs, in their order. */
+    /** Writes a map's entries in iteration order. */
     public static void writeMap(WireWriter out, Map<String, ? extends @Nullable Object> values) {
         out.writeVarInt(values.size());
         values.forEach((name, value) -> write(out.writeString(name), value));
     }
 
-    /** Reads what {@link #writeMap} wrote; a mutable map in the order written. */
+    /** Reads the output of {@link #writeMap} into a mutable map that keeps the order. */
     public static Map<String, @Nullable Object> readMap(WireReader in) {
         int count = in.readCount();
         Map<String, @Nullable Object> result = new LinkedHashMap<>();
@@ -32,13 +33,13 @@ public final class TypedValues {
         return result;
     }
 
-    /** Appends the values, in their order. */
+    /** Writes a list's values in order. */
     public static void writeList(WireWriter out, List<? extends @Nullable Object> values) {
         out.writeVarInt(values.size());
         values.forEach(value -> write(out, value));
     }
 
-    /** Reads what {@link #writeList} wrote. */
+    /** Reads the output of {@link #writeList}. */
     public static List<@Nullable Object> readList(WireReader in) {
         int count = in.readCount();
         List<@Nullable Object> result = new ArrayList<>();
@@ -48,7 +49,7 @@ public final class TypedValues {
         return result;
     }
 
-    /** How many bytes a value counts for in quotas. */
+    /** Returns the size that a value is charged in quotas. */
     public static int widthBytes(@Nullable Object value) {
         if (value instanceof String text) {
             return text.length();

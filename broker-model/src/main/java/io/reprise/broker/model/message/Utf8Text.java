@@ -5,16 +5,20 @@ import io.reprise.broker.model.error.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Text to bytes and back, exactly: what the platform would put a question mark for is refused. Pure. */
+/**
+ * Strict UTF-8 encoding and decoding. It rejects the input for which the JDK would substitute a replacement character.
+ * Stateless.
+ */
 public final class Utf8Text {
     private static final char REPLACEMENT = '\uFFFD';
 
     private Utf8Text() {}
 
     /**
-     * The UTF-8 form of text.
+     * Encodes text as UTF-8.
      *
-     * @throws BrokerException {@code INVALID_PARAMETER} if it has none: half a surrogate pair would be stored as another character
+     * @throws BrokerException {@code INVALID_PARAMETER} if it has an unpaired surrogate, which would be stored as a
+     *     different character
      */
     public static byte[] encode(String text) {
         for (int i = 0; i < text.length(); i++) {
@@ -38,7 +42,11 @@ public final class Utf8Text {
         return first + 1;
     }
 
-    /** The text of a range of bytes; {@link MalformedWireException} if they are not UTF-8. */
+    /**
+     * Decodes a range of bytes.
+     *
+     * @throws MalformedWireException if they are not valid UTF-8
+     */
     static String decode(byte[] bytes, int offset, int length) {
         String text = new String(bytes, offset, length, StandardCharsets.UTF_8);
         if (text.indexOf(REPLACEMENT) >= 0) {

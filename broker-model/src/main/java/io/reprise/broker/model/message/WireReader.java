@@ -2,9 +2,11 @@ package io.reprise.broker.model.message;
 
 import java.util.Arrays;
 
-/** Reads what {@link WireWriter} wrote. Bytes that can't be so written end in a {@link MalformedWireException}. One thread. */
+/**
+ * Reads the output of {@link WireWriter}, and throws {@link MalformedWireException} for invalid input. Not thread-safe.
+ */
 public final class WireReader {
-    /** Of a varint's tenth byte, of which one bit is left. */
+    /** The shift of a varint's tenth byte, in which only one bit may be set. */
     private static final int LAST_SHIFT = 63;
 
     private final byte[] buffer;
@@ -59,7 +61,10 @@ public final class WireReader {
         return (int) value;
     }
 
-    /** How many items follow; refused at once if there are not even so many bytes, so that nobody makes room for them. */
+    /**
+     * Reads an item count. A count above the number of remaining bytes is rejected, so that corrupt input cannot cause
+     * a huge allocation.
+     */
     public int readCount() {
         int count = readVarInt();
         if (count < 0 || count > end - position) {
@@ -69,7 +74,7 @@ public final class WireReader {
         return count;
     }
 
-    /** Fails unless everything was read. */
+    /** Throws if any bytes remain unread. */
     public void requireEnd() {
         if (hasMore()) {
             throw new MalformedWireException((end - position) + " unexpected trailing bytes at " + position);

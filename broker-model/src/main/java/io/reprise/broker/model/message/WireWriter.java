@@ -3,8 +3,8 @@ package io.reprise.broker.model.message;
 import java.util.Arrays;
 
 /**
- * Appends the primitives of the stored format to a growing array: LEB128 varints, zig-zag for signed values, UTF-8 strings
- * with a length. The log's entries and the messages in them are made of these. One thread.
+ * Writes the primitives of the stored format to a growing array: LEB128 varints, zig-zag signed values and
+ * length-prefixed UTF-8 strings. Log entries and their messages are built from these. Not thread-safe.
  */
 public final class WireWriter {
     private byte[] buffer;
@@ -24,7 +24,7 @@ public final class WireWriter {
         return this;
     }
 
-    /** Unsigned varint; negative values take ten bytes. */
+    /** Writes an unsigned varint. A negative value takes ten bytes. */
     public WireWriter writeVarLong(long value) {
         ensure(10);
         long rest = value;
@@ -40,12 +40,12 @@ public final class WireWriter {
         return writeVarLong(value & 0xFFFF_FFFFL);
     }
 
-    /** Signed varint, zig-zag. */
+    /** Writes a signed value as a zig-zag varint. */
     public WireWriter writeSigned(long value) {
         return writeVarLong((value << 1) ^ (value >> 63));
     }
 
-    /** Eight bytes, big-endian. */
+    /** Writes eight bytes, big-endian. */
     public WireWriter writeLong(long value) {
         ensure(8);
         for (int shift = 56; shift >= 0; shift -= 8) {
@@ -54,7 +54,7 @@ public final class WireWriter {
         return this;
     }
 
-    /** Four bytes, big-endian. */
+    /** Writes four bytes, big-endian. */
     public WireWriter writeInt(int value) {
         ensure(4);
         for (int shift = 24; shift >= 0; shift -= 8) {
@@ -63,13 +63,13 @@ public final class WireWriter {
         return this;
     }
 
-    /** A varint length and that many bytes. */
+    /** Writes a varint length followed by the bytes. */
     public WireWriter writeBytes(byte[] value) {
         writeVarInt(value.length);
         return writeRaw(value, 0, value.length);
     }
 
-    /** Bytes without a length. */
+    /** Writes bytes without a length prefix. */
     public WireWriter writeRaw(byte[] value, int offset, int length) {
         ensure(length);
         System.arraycopy(value, offset, buffer, size, length);
@@ -78,9 +78,10 @@ public final class WireWriter {
     }
 
     /**
-     * A varint length and the text's UTF-8 form.
+     * Writes a varint length followed by the text in UTF-8.
      *
-     * @throws io.reprise.broker.model.error.BrokerException {@code INVALID_PARAMETER} if it has none
+     * @throws io.reprise.broker.model.error.BrokerException {@code INVALID_PARAMETER} if the text has an unpaired
+     *     surrogate
      */
     public WireWriter writeString(String value) {
         return writeBytes(Utf8Text.encode(value));

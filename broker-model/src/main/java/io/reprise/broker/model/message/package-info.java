@@ -1,4 +1,4 @@
-/** A message, its identity, and its stored form. */
+/** Messages, their ids and their stored form. */
 @NullMarked
 package io.reprise.broker.model.message;
 

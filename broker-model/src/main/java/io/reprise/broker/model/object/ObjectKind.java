@@ -17,8 +17,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A kind of named object that a VPN holds besides endpoints and its replay log: its names in the management API, what it may be
- * called, what it can be told. Some belong to one of another kind and are gone with it.
+ * The kinds of named configuration object in a VPN, other than endpoints and the replay log. Each kind defines its
+ * names in the management API, its naming rule and its attributes. An object of a kind that has a parent is deleted
+ * with its parent.
  */
 public enum ObjectKind {
     ACL_PROFILE(
@@ -78,7 +79,7 @@ public enum ObjectKind {
             QueueBindingAttributes.ALL,
             text -> new NameRule("queue binding name", 200).check(text));
 
-    /** What SEMP calls the form of topics that this broker has; exceptions say which they are in. */
+    /** SEMP's name for this broker's topic syntax. It is the only syntax that an ACL topic exception may declare. */
     public static final String SYNTAX = "smf";
 
     private final @Nullable ObjectKind parent;
@@ -103,42 +104,45 @@ public enum ObjectKind {
         this.nameCheck = nameCheck;
     }
 
-    /** The kind of object that each of this kind belongs to. */
+    /** Returns the parent kind; empty for a top-level kind. */
     public Optional<ObjectKind> parent() {
         return Optional.ofNullable(parent);
     }
 
-    /** What belongs to an object of this kind. */
+    /** Returns the kinds whose parent is this kind. */
     public List<ObjectKind> children() {
         return Arrays.stream(values()).filter(kind -> kind.parent == this).toList();
     }
 
-    /** Whether it works by itself, and so has figures: REST delivery points and what belongs to them. */
+    /** Returns whether this is a REST delivery point or one of its children. Only these kinds have statistics. */
     public boolean isPushing() {
         return this == REST_DELIVERY_POINT || parent == REST_DELIVERY_POINT;
     }
 
-    /** The collection's segment of a path. */
+    /** Returns the collection's path segment in the management API. */
     public String collection() {
         return collection;
     }
 
-    /** The attribute that is its name. */
+    /** Returns the JSON attribute that holds an object's name. */
     public String nameAttribute() {
         return nameAttribute;
     }
 
-    /** The attribute that says in which syntax its name is, always {@link #SYNTAX}; empty if it has none. */
+    /**
+     * Returns the JSON attribute that declares the topic syntax of the name, whose value is always {@link #SYNTAX};
+     * empty if there is none.
+     */
     public String syntaxAttribute() {
         return syntaxAttribute;
     }
 
-    /** What it can be told. */
+    /** Returns the settings of this kind. */
     public AttributeList attributes() {
         return attributes;
     }
 
-    /** For people. */
+    /** Returns the name used in error and log messages. */
     public String text() {
         return attributes.ofWhat();
     }

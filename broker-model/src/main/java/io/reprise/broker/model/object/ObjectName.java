@@ -3,27 +3,27 @@ package io.reprise.broker.model.object;
 import java.util.Comparator;
 
 /**
- * What one object of a VPN is called. Ordered by kind, then by the object it belongs to, then by name.
+ * Identifies a configuration object within a VPN. Ordered by kind, parent and name.
  *
- * @param parent the name of the object it belongs to; empty if its kind belongs to none
- * @param name one that its kind allows
+ * @param parent the parent object's name; empty for a top-level kind
+ * @param name a name that is valid for the kind
  */
 public record ObjectName(ObjectKind kind, String parent, String name) implements Comparable<ObjectName> {
     private static final Comparator<ObjectName> ORDER = Comparator.comparing(ObjectName::kind)
             .thenComparing(ObjectName::parent)
             .thenComparing(ObjectName::name);
 
-    /** The name of an object that belongs to no other. */
+    /** Returns the name of a top-level object. */
     public static ObjectName of(ObjectKind kind, String name) {
         return new ObjectName(kind, "", name);
     }
 
-    /** The object it belongs to; this must have one. */
+    /** Returns the name of the parent object, which must exist. */
     public ObjectName owner() {
         return of(kind.parent().orElseThrow(), parent);
     }
 
-    /** For messages to people: {@code ACL profile 'sensors'}. */
+    /** Returns a label for error and log messages, such as {@code ACL profile 'sensors'}. */
     public String label() {
         String own = kind.text() + " '" + name + "'";
         return kind.parent().isEmpty() ? own : own + " of " + owner().label();

@@ -3,14 +3,14 @@ package io.reprise.broker.model.object;
 import io.reprise.broker.model.settings.AttributeValues;
 
 /**
- * An object as configured. Immutable.
+ * The configuration of an object. Immutable.
  *
- * @param values of its kind's attributes
- * @param version rises with every change
- * @param createdMillis when it was made, milliseconds of the epoch
+ * @param values the values of its kind's attributes
+ * @param version increases with every change
+ * @param createdMillis when it was created, in Unix milliseconds
  */
 public record ObjectView(ObjectName name, AttributeValues values, long version, long createdMillis) {
-    /** The next version of it. */
+    /** Returns the next version of this object, with the given values. */
     public ObjectView with(AttributeValues changed) {
         return new ObjectView(name, changed, version + 1, createdMillis);
     }

@@ -1,4 +1,7 @@
-/** The named objects that a VPN holds besides endpoints and its replay log: access rules and what else is only configuration. */
+/**
+ * A VPN's named configuration objects other than endpoints and the replay log: ACL profiles, client usernames and REST
+ * delivery points.
+ */
 @NullMarked
 package io.reprise.broker.model.object;
 

@@ -8,7 +8,10 @@ import java.util.HexFormat;
 import java.util.Optional;
 import javax.transaction.xa.Xid;
 
-/** A transaction branch's identifier by value, equal whoever made it: what any transaction manager's {@link Xid} is turned into. Immutable. */
+/**
+ * An immutable copy of an {@link Xid} with value equality, so that ids from different {@code Xid} implementations can
+ * be compared.
+ */
 public final class BranchId implements Xid {
     private static final int NARAYANA_FORMAT = 131077;
     private static final int NARAYANA_UID_BYTES = 28;

@@ -3,37 +3,40 @@ package io.reprise.broker.model.publish;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 
-/** How a unit ended [spec 1.5]. */
+/** The result of committing a {@link WorkUnit}. */
 public sealed interface CommitOutcome {
 
     /**
-     * It is on disk.
+     * The unit is stored durably.
      *
-     * @param firstMsgId the id of its first message, those of the others follow without a gap; 0 if it published none
-     * @param messages how many ids were given; a duplicate that was acknowledged and dropped got none
+     * @param firstMsgId the id of its first message, which the other ids follow consecutively; 0 if it published none
+     * @param messages the number of ids assigned; a dropped duplicate gets no id
      */
     record Stored(long firstMsgId, int messages) implements CommitOutcome {}
 
     /**
-     * Admitted, and stored with the next commit: what the sender of a non-persistent message hears if it asked for no more
-     * [spec 1.5]. Should that commit fail, the message is lost, and counted as such.
+     * The unit was admitted, and the next commit will store it. This is the result of a non-persistent send that does
+     * not wait for storage. If that commit fails, the message is lost and counted as lost.
      *
-     * @param messages how many; a duplicate that was dropped is none
+     * @param messages the number of messages, excluding dropped duplicates
      */
     record Admitted(int messages) implements CommitOutcome {}
 
     /**
-     * A NACK: nothing of it happened, its messages are nowhere.
+     * The unit was rejected (a NACK), and no part of it took effect.
      *
-     * @param code why
-     * @param text what failed, on which object, the value and what is allowed
+     * @param code the reason
+     * @param text names the failed operation, the object, and the actual and allowed values
      */
     record Rejected(ErrorCode code, String text) implements CommitOutcome {}
 
-    /** It may or may not be stored: to be sent again with the same publisher sequence. */
+    /** The unit may or may not have been stored. Resend it with the same publisher sequence. */
     record Unknown(String text) implements CommitOutcome {}
 
-    /** Returns if stored, or admitted where that is enough (then without ids), else throws with the code of the rejection or {@code OUTCOME_UNKNOWN}. */
+    /**
+     * Returns the result of a stored or admitted unit; an admitted one has no ids. Otherwise throws with the
+     * rejection's code or {@code OUTCOME_UNKNOWN}.
+     */
     default Stored orThrow() {
         if (this instanceof Stored stored) {
             return stored;

@@ -4,29 +4,33 @@ import io.reprise.broker.model.error.BrokerException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** An outcome to come. Thread-safe. */
+/** A future for a {@link CommitOutcome}. Thread-safe. */
 public interface PendingOutcome {
-    /** One that was there at once. */
+    /** Returns an already completed instance. */
     static PendingOutcome of(CommitOutcome outcome) {
         return new SettledOutcome(outcome);
     }
 
-    /** The outcome of work that had nothing to store. */
+    /** Returns the outcome of work that had nothing to store. */
     static PendingOutcome done() {
         return of(new CommitOutcome.Stored(0, 0));
     }
 
-    /** The outcome of work that was refused before it reached the log. */
+    /** Returns the outcome of work that was rejected before it reached the log. */
     static PendingOutcome refused(BrokerException cause) {
         return of(new CommitOutcome.Rejected(cause.code(), String.valueOf(cause.getMessage())));
     }
 
-    /** Waits for it, at most {@code publishTimeout}; past that the unit is withdrawn if it can be, else it is unknown. */
+    /**
+     * Waits up to {@code publishTimeout} for the outcome. On timeout the unit is withdrawn if it is still queued;
+     * otherwise the outcome is unknown.
+     */
     CommitOutcome await();
 
     /**
-     * Has {@code listener} called once, through {@code executor}, when it is settled. The broker's own threads only hand it
-     * to the executor; an executor that refuses loses the call. There may be several listeners. The time limit of {@link #await} applies.
+     * Calls {@code listener} once on {@code executor} when the outcome is available. The broker's threads never run the
+     * listener themselves, so the call is lost if the executor rejects it. Several listeners may be added. The time
+     * limit of {@link #await} applies.
      */
     void whenSettled(Executor executor, Consumer<CommitOutcome> listener);
 

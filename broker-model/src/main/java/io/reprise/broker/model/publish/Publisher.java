@@ -16,7 +16,7 @@ public interface Publisher {
     /** Publishes a direct message. The outcome is {@link CommitOutcome.Admitted} or {@link CommitOutcome.Rejected}. */
     PendingOutcome publishDirect(Message message);
 
-    /** Whether the broker keeps up with this publisher. */
+    /** Returns whether the broker keeps up with this publisher. */
     boolean hasRoom();
 
     /** Runs a callback once when there is room: at once on this thread, or later on the executor. It must not block. */

@@ -3,7 +3,7 @@ package io.reprise.broker.model.publish;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** An outcome that was there at once. Immutable. */
+/** A {@link PendingOutcome} that is already complete. Immutable. */
 record SettledOutcome(CommitOutcome outcome) implements PendingOutcome {
     @Override
     public CommitOutcome await() {

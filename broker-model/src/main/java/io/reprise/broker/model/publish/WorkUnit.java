@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is committed together: messages to publish, in order, and deliveries to acknowledge. Filled by one thread at a time
- * and not changed after it was handed over.
+ * Messages to publish, in order, and deliveries to acknowledge, which are all committed atomically. One thread at a
+ * time fills a unit, and it must not be changed after it is submitted.
  */
 public final class WorkUnit {
     private final List<Message> publishes = new ArrayList<>(1);
@@ -20,8 +20,8 @@ public final class WorkUnit {
     private @Nullable CommitTicket ticket;
 
     /**
-     * A message sent by itself: a non-persistent one may be answered by {@link CommitOutcome.Admitted}, before it is stored [spec
-     * 1.5]. Anything else that is added takes that back.
+     * Returns a unit for a single send. A non-persistent message may be answered with {@link CommitOutcome.Admitted}
+     * before it is stored. Adding anything else to the unit disables that early answer.
      */
     public static WorkUnit sending(Message message) {
         WorkUnit unit = publishing(message);
@@ -29,19 +29,20 @@ public final class WorkUnit {
         return unit;
     }
 
-    /** A unit with one message, stored when it is answered. */
+    /** Returns a unit with one message, which is answered only after it is stored. */
     public static WorkUnit publishing(Message message) {
         return new WorkUnit().publish(message);
     }
 
-    /** A unit with one acknowledgement. */
+    /** Returns a unit with one acknowledgement. */
     public static WorkUnit acknowledging(Delivery delivery) {
         return new WorkUnit().acknowledge(delivery);
     }
 
     /**
-     * A unit that asks for the outcome of an earlier unit with this ticket, and cancels that unit unless it is stored. The answer is
-     * stored if it is, and a rejection with {@code XA_UNKNOWN_BRANCH} if it never will be. After any other answer, ask again.
+     * Returns a unit that queries the outcome of an earlier unit with this ticket, and cancels that unit unless it is
+     * stored. The outcome is {@code Stored} if the earlier unit was stored, and a rejection with {@code
+     * XA_UNKNOWN_BRANCH} if it never will be. After any other outcome, query again.
      */
     public static WorkUnit resolving(CommitTicket ticket) {
         return new WorkUnit().ticket(ticket);
@@ -89,7 +90,7 @@ public final class WorkUnit {
         return acknowledgements;
     }
 
-    /** Whether its sender is content with its admission. */
+    /** Returns whether the unit may be answered when it is admitted, before it is stored. */
     public boolean isAnsweredAtAdmission() {
         return answeredAtAdmission;
     }

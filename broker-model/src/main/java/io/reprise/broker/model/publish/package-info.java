@@ -1,4 +1,4 @@
-/** Work that is committed whole or not at all: messages published and deliveries acknowledged. */
+/** Atomic units of publishes and acknowledgements, and their outcomes. */
 @NullMarked
 package io.reprise.broker.model.publish;
 

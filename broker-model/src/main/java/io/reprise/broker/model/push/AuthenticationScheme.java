@@ -1,12 +1,12 @@
 package io.reprise.broker.model.push;
 
-/** How a REST consumer's requests say who sends them. */
+/** How a REST consumer authenticates its requests to the target. */
 public enum AuthenticationScheme {
-    /** They don't. */
+    /** No authentication. */
     NONE("none"),
-    /** By user and password [RFC 7617]. */
+    /** Username and password [RFC 7617]. */
     HTTP_BASIC("http-basic"),
-    /** By a header, as a bearer token or an API key. */
+    /** A custom header, such as a bearer token or an API key. */
     HTTP_HEADER("http-header");
 
     private final String word;
@@ -15,7 +15,7 @@ public enum AuthenticationScheme {
         this.word = word;
     }
 
-    /** Its JSON value. */
+    /** Returns the value used in the management API. */
     public String word() {
         return word;
     }

@@ -7,14 +7,14 @@ import io.reprise.broker.model.settings.SempDefaults;
 import java.util.regex.Pattern;
 
 /**
- * Every setting of a queue binding of a REST delivery point, whose name is the queue's (spec 5.2); {@code docs/object-settings.md} comes
- * from here.
+ * Declares the settings of a REST delivery point's queue binding, which has the name of its queue. {@code
+ * docs/object-settings.md} is generated from this class.
  */
 public final class QueueBindingAttributes {
-    /** All of them. */
+    /** All queue binding attributes. */
     public static final AttributeList ALL = SempDefaults.listFor("queue binding");
 
-    /** A path and query as a request's first line has them [RFC 9112 §3.2.1]. */
+    /** Matches the path and query of an HTTP request line [RFC 9112 §3.2.1]. */
     private static final Pattern TARGET =
             Pattern.compile("(?=.{0,255}$)(/([A-Za-z0-9\\-._~!$&'()*+,;=:@/?]|%[0-9A-Fa-f]{2})*)?");
 

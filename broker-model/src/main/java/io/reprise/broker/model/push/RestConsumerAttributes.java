@@ -7,17 +7,17 @@ import io.reprise.broker.model.settings.SempDefaults;
 import java.util.regex.Pattern;
 
 /**
- * Every setting of a REST consumer, the target of a REST delivery point, in SEMP's names, ranges and defaults (spec 5.2); {@code
- * docs/object-settings.md} comes from here.
+ * Declares the settings of a REST consumer, which is a target of a REST delivery point. The names, ranges and defaults
+ * follow SEMP. {@code docs/object-settings.md} is generated from this class.
  */
 public final class RestConsumerAttributes {
-    /** All of them. */
+    /** All REST consumer attributes. */
     public static final AttributeList ALL = SempDefaults.listFor("REST consumer");
 
     private static final Pattern HOST = Pattern.compile(
             "(?=.{0,253}$)(([A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*)|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*)?");
 
-    /** A header's name that no other part of a request uses [RFC 9110 §5.6.2]. */
+    /** Matches a valid header name [RFC 9110 §5.6.2], excluding the headers that HTTP or the broker sets. */
     private static final Pattern HEADER_NAME = Pattern.compile(
             "(?i)((?!(host|connection|content-.*|transfer-encoding|te|trailer|upgrade|expect|keep-alive|proxy-.*|user-agent|solace-.*|reprise-.*|ce-.*)$)[!#$%&'*+.^_`|~0-9A-Z-]{1,50})?");
 

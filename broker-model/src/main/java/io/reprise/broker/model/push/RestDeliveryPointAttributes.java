@@ -5,9 +5,9 @@ import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
 import io.reprise.broker.model.settings.SempDefaults;
 
-/** Every setting of a REST delivery point (spec 5.2); {@code docs/object-settings.md} comes from here. */
+/** Declares the settings of a REST delivery point. {@code docs/object-settings.md} is generated from this class. */
 public final class RestDeliveryPointAttributes {
-    /** All of them. */
+    /** All REST delivery point attributes. */
     public static final AttributeList ALL = SempDefaults.listFor("REST delivery point");
 
     public static final Attribute<Boolean> ENABLED = ALL.declare(

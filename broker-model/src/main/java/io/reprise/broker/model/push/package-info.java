@@ -1,4 +1,4 @@
-/** What can be set of REST delivery points, which push a queue's messages to URLs (spec 5.2). */
+/** The settings of REST delivery points, which post a queue's messages to URLs. See docs/webhooks.md. */
 @NullMarked
 package io.reprise.broker.model.push;
 

@@ -3,16 +3,17 @@ package io.reprise.broker.model.replay;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 
 /**
- * One message of the replay log, as its head tells [spec 2.1].
+ * The metadata of a message in the replay log.
  *
- * @param msgId its place
- * @param id the same for others
- * @param topic where it was published to
- * @param sizeBytes body, properties and topic
+ * @param msgId its id within the VPN, which is also its position in the log
+ * @param id its id across logs
+ * @param topic the topic that it was published to
+ * @param sizeBytes the size of its body, properties and topic
  * @param priority 0–9
- * @param persistent else non-persistent
- * @param spooledTimeMillis when it was taken in, milliseconds of the epoch
- * @param expirationMillis when its publisher lets it expire, milliseconds of the epoch; 0 = never. The log keeps it nevertheless
+ * @param persistent true if persistent, false if non-persistent
+ * @param spooledTimeMillis when the broker accepted it, in Unix milliseconds
+ * @param expirationMillis when the publisher's time to live ends, in Unix milliseconds; 0 if never. The log also keeps
+ *     expired messages
  */
 public record LoggedMessage(
         long msgId,

@@ -3,14 +3,14 @@ package io.reprise.broker.model.replay;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import java.time.Instant;
 
-/** Where a replay ends; never later than what the log holds when it starts [spec 2.2]. */
+/** The end of a replay's range. It is never later than the newest message in the log when the replay starts. */
 public sealed interface ReplayEnd {
-    /** With all that the log holds when it starts. */
+    /** Ends with the newest message in the log when the replay starts. */
     record WholeLog() implements ReplayEnd {}
 
-    /** With the last message taken in at this time or earlier, to the millisecond. */
+    /** Ends with the last message accepted at or before this time, with millisecond precision. */
     record AtTime(Instant time) implements ReplayEnd {}
 
-    /** With this message, which need not be in the log any more, but is of this VPN. */
+    /** Ends with this message. The id must belong to this VPN, but the message need not be in the log any more. */
     record AtMessage(ReplicationGroupMsgId id) implements ReplayEnd {}
 }

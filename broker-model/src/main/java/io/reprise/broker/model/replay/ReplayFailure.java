@@ -1,8 +1,7 @@
 package io.reprise.broker.model.replay;
 
-/** Why a replay failed [spec 2.4]. The ordinals are stored. */
+/** The reason why a replay failed. The ordinals are stored. */
 public enum ReplayFailure {
-    /** None did. */
     NONE("n/a", "The replay did not fail."),
     MESSAGE_UNAVAILABLE("REPLAY_MESSAGE_UNAVAILABLE", "The log was trimmed past the replay's position."),
     MESSAGE_REJECTED("REPLAY_MESSAGE_REJECTED", "A message exceeded the endpoint's quota or size limit."),
@@ -19,12 +18,12 @@ public enum ReplayFailure {
         this.text = text;
     }
 
-    /** As the management API tells it. */
+    /** Returns the value used in the management API. */
     public String reason() {
         return reason;
     }
 
-    /** One sentence for people. */
+    /** Returns a one-sentence description. */
     public String text() {
         return text;
     }

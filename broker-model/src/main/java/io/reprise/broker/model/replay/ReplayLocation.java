@@ -5,14 +5,14 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import java.time.InstantSource;
 
-/** Where a replay begins, as people write it in one text [spec 2.2, 4.1]. Immutable. */
+/** The start of a replay, parsed from a single user-supplied string. Immutable. */
 public sealed interface ReplayLocation {
     String BEGINNING = "beginning";
 
-    /** For people. */
+    /** Describes the valid syntax, for error messages. */
     String ALLOWED = BEGINNING + ", " + ReplayTime.ALLOWED + ", or rmid1:… to start after that message";
 
-    /** All that the log holds. */
+    /** The start of the log. */
     record Beginning() implements ReplayLocation {
         @Override
         public ReplayStart start(InstantSource clock) {
@@ -20,7 +20,7 @@ public sealed interface ReplayLocation {
         }
     }
 
-    /** From a time on. */
+    /** The first message at or after a time. */
     record From(ReplayTime time) implements ReplayLocation {
         @Override
         public ReplayStart start(InstantSource clock) {
@@ -28,7 +28,7 @@ public sealed interface ReplayLocation {
         }
     }
 
-    /** What follows a message. */
+    /** The first message after the given one. */
     record After(ReplicationGroupMsgId message) implements ReplayLocation {
         @Override
         public ReplayStart start(InstantSource clock) {
@@ -36,13 +36,13 @@ public sealed interface ReplayLocation {
         }
     }
 
-    /** What to ask the engine for, now by this clock. */
+    /** Converts this location to a start for the engine, resolving a relative time against the clock. */
     ReplayStart start(InstantSource clock);
 
     /**
-     * Reads a location.
+     * Parses a location.
      *
-     * @param parameter what it is the value of, for the refusal
+     * @param parameter the parameter's name, for the error message
      * @throws BrokerException INVALID_PARAMETER if it is malformed
      */
     static ReplayLocation parse(String parameter, String text) {

@@ -11,33 +11,37 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The content of a VPN's replay log, for administrators [spec 2.1]. Thread-safe; blocks for the database. Every call throws {@link
- * io.reprise.broker.model.error.BrokerException} {@code NOT_FOUND} if the VPN has no log.
+ * Lets administrators read and trim a VPN's replay log. Thread-safe; calls may block on the database. Every call throws
+ * {@link io.reprise.broker.model.error.BrokerException} {@code NOT_FOUND} if the VPN has no replay log.
  */
 public interface ReplayLog {
-    /** At once, as of the last entry. */
+    /** Returns the statistics as of the last log entry, without blocking. */
     @Forwarded(QUERY)
     ReplayLogStatus status();
 
     /**
-     * Messages after an id, rising.
+     * Returns a page of the messages after an id, in ascending order.
      *
-     * @param msgId exclusive; 0 for the first page. It need not be in the log
-     * @param limit 1–1,000; fewer are the end
+     * @param msgId the exclusive lower bound, which need not be in the log; 0 for the first page
+     * @param limit 1–1,000; a shorter result is the last page
      */
     @Forwarded(QUERY)
     List<LoggedMessage> after(long msgId, int limit);
 
     /**
-     * Messages before an id, falling.
+     * Returns a page of the messages before an id, in descending order.
      *
-     * @param msgId exclusive; {@link Long#MAX_VALUE} for the last page. It need not be in the log
-     * @param limit 1–1,000; fewer are the end
+     * @param msgId the exclusive upper bound, which need not be in the log; {@link Long#MAX_VALUE} for the newest
+     *     messages
+     * @param limit 1–1,000; a shorter result is the last page
      */
     @Forwarded(QUERY)
     List<LoggedMessage> before(long msgId, int limit);
 
-    /** The id before the first message taken in at this time or later, to page on with {@link #after}; the last id given if there is none. */
+    /**
+     * Returns the id to pass to {@link #after} to list the messages accepted at or after a time. If there are none,
+     * returns the last id assigned.
+     */
     @Forwarded(QUERY)
     long beforeTime(Instant time);
 
@@ -47,16 +51,16 @@ public interface ReplayLog {
         throw new UnsupportedOperationException("count");
     }
 
-    /** A message with its properties and body; empty if the log does not hold it. */
+    /** Returns a message with its properties and body; empty if it is not in the log. */
     @Forwarded(QUERY)
     Optional<Message> message(long msgId);
 
-    /** Takes the messages taken in strictly before this time out of the log; how many that were. */
+    /** Removes the messages accepted strictly before a time, and returns the number removed. */
     @Forwarded(CHANGE)
     long trimOlderThan(Instant time);
 
     /**
-     * Takes the messages before this one out of the log; how many that were.
+     * Removes the messages before the given one, and returns the number removed.
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code INVALID_PARAMETER} for an id of another VPN
      */

@@ -1,25 +1,25 @@
 package io.reprise.broker.model.replay;
 
 /**
- * A replay log's figures as of the last entry [spec 2.1]. Times are milliseconds of the epoch, 0 = there is none.
+ * A replay log's statistics as of the last log entry. Times are in Unix milliseconds, and 0 if not applicable.
  *
- * @param usageBytes bodies, properties and topics of what it holds
- * @param messages how many it holds
- * @param oldestMsgId 0 if it is empty
- * @param oldestTimeMillis when that was taken in
- * @param newestMsgId 0 if it is empty
- * @param newestTimeMillis when that was taken in
+ * @param usageBytes the size of the bodies, properties and topics in the log
+ * @param messages the number of messages in the log
+ * @param oldestMsgId 0 if the log is empty
+ * @param oldestTimeMillis when the oldest message was accepted
+ * @param newestMsgId 0 if the log is empty
+ * @param newestTimeMillis when the newest message was accepted
  * @param createdMillis when the log was created
- * @param loggedMsgs messages put into it since the broker started
- * @param trimmedMsgs messages that left it since the broker started
- * @param overQuotaMsgs messages refused to their publishers since the broker started as it had no room ({@code
+ * @param loggedMsgs messages added since the broker started
+ * @param trimmedMsgs messages trimmed since the broker started
+ * @param overQuotaMsgs messages rejected since the broker started because the log was full ({@code
  *     discardReplayLogOverQuota})
- * @param loggedMsgsLastMinute messages put into it in the last minute
- * @param trimmedMsgsLastMinute messages that left it in the last minute
- * @param loggedBytes bytes put into it since the broker started, as its quota counts them
- * @param trimmedBytes bytes that left it since the broker started
- * @param loggedBytesLastMinute bytes put into it in the last minute
- * @param trimmedBytesLastMinute bytes that left it in the last minute
+ * @param loggedMsgsLastMinute messages added in the last minute
+ * @param trimmedMsgsLastMinute messages trimmed in the last minute
+ * @param loggedBytes bytes added since the broker started, measured as for the quota
+ * @param trimmedBytes bytes trimmed since the broker started
+ * @param loggedBytesLastMinute bytes added in the last minute
+ * @param trimmedBytesLastMinute bytes trimmed in the last minute
  */
 public record ReplayLogStatus(
         long usageBytes,

@@ -1,14 +1,14 @@
 package io.reprise.broker.model.replay;
 
 /**
- * What a start would do now; nothing was done [spec 2.2]. The counts are exact for one moment.
+ * The result of a dry run of a replay. The counts are exact at the time of the preview.
  *
- * @param range what it selects
- * @param matchingMsgs messages of the range that the endpoint's subscriptions, as they are now, attract: so many would be replayed
- * @param removedMsgs messages on the endpoint that would be taken off it
- * @param removedNotLoggedMsgs those of them that the log doesn't hold, which no replay brings back
- * @param topicFilterEnabled whether the log holds only what its topic filter lets in: messages published to other topics are on
- *     endpoints and in no log
+ * @param range the selected range
+ * @param matchingMsgs the messages in the range that match the endpoint's current subscriptions, and would be replayed
+ * @param removedMsgs the messages that would be removed from the endpoint
+ * @param removedNotLoggedMsgs the removed messages that are not in the log, and so cannot be restored by a replay
+ * @param topicFilterEnabled whether the log has a topic filter, in which case endpoints may hold messages that were
+ *     never logged
  */
 public record ReplayPreview(
         ReplayRange range,

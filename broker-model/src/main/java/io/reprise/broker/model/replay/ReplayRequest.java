@@ -1,18 +1,17 @@
 package io.reprise.broker.model.replay;
 
 /**
- * What is to be replayed, and how fast [spec 2.2].
+ * The range and rate of a replay.
  *
- * @param from where it begins
- * @param to where it ends
- * @param ratePerSecond messages put on the endpoint in a second at most, 1–1,000,000; 0 = as fast as they are consumed. Holds for the
- *     replayed range only, not for what follows it live
+ * @param from the start of the range
+ * @param to the end of the range
+ * @param ratePerSecond the maximum number of messages added to the endpoint per second, 1–1,000,000; 0 for as fast as
+ *     they are consumed. It does not limit the live messages that follow the range
  */
 public record ReplayRequest(ReplayStart from, ReplayEnd to, int ratePerSecond) {
-    /** The highest rate that may be asked for. */
     public static final int MAX_RATE_PER_SECOND = 1_000_000;
 
-    /** From there on, to the end of the log, at full speed. */
+    /** Returns a request to replay from {@code start} to the end of the log, without a rate limit. */
     public static ReplayRequest from(ReplayStart start) {
         return new ReplayRequest(start, new ReplayEnd.WholeLog(), 0);
     }

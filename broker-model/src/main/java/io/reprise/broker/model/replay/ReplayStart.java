@@ -3,14 +3,14 @@ package io.reprise.broker.model.replay;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import java.time.Instant;
 
-/** Where in the replay log a replay begins [spec 2.2]. */
+/** The start of a replay's range; see docs/replay.md. */
 public sealed interface ReplayStart {
-    /** All that the log holds. */
+    /** Starts with the oldest message in the log. */
     record Beginning() implements ReplayStart {}
 
-    /** What was taken in at this time or later, to the millisecond; all messages of that instant. */
+    /** Starts with the first message accepted at or after this time, with millisecond precision. */
     record FromTime(Instant time) implements ReplayStart {}
 
-    /** What follows this message, which is in the log. */
+    /** Starts after this message, which must be in the log. */
     record AfterMessage(ReplicationGroupMsgId id) implements ReplayStart {}
 }

@@ -4,19 +4,19 @@ import io.reprise.broker.model.endpoint.SempName;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** How far the replay of an endpoint is [spec 2.4]; see docs/state-machine.md. */
+/** The state of an endpoint's replay; see docs/state-machine.md. */
 public enum ReplayState implements SempName {
-    /** There has been none. */
+    /** The endpoint has never been replayed. */
     NONE("n/a"),
-    /** Its start is on disk; the first messages are not on the endpoint yet. */
+    /** The start is stored, but no replayed message is on the endpoint yet. */
     INITIALIZING("initializing"),
-    /** Messages of the log are put on the endpoint; live ones are held back. */
+    /** Logged messages are being added to the endpoint, and live messages are held back. */
     ACTIVE("active"),
-    /** All are on the endpoint and live delivery is on, but some are not acknowledged. */
+    /** All replayed messages have been added and live delivery has resumed, but some are still unacknowledged. */
     PENDING_COMPLETE("pending-complete"),
-    /** All were acknowledged. */
+    /** All replayed messages were acknowledged. */
     COMPLETE("complete"),
-    /** It was cancelled or could not go on; what was there before it is back. */
+    /** The replay was cancelled or failed, and the previous backlog was restored. */
     FAILED("failed");
 
     private final String sempName;
@@ -30,17 +30,17 @@ public enum ReplayState implements SempName {
         return sempName;
     }
 
-    /** Whether it is under way: it can be cancelled, and a new start cancels it. */
+    /** Returns whether the replay is running. A running replay can be cancelled, and a new start cancels it. */
     public boolean isRunning() {
         return this == INITIALIZING || this == ACTIVE || this == PENDING_COMPLETE;
     }
 
-    /** Whether live messages are held back for it. */
+    /** Returns whether live messages are held back in this state. */
     public boolean holdsBack() {
         return this == INITIALIZING || this == ACTIVE;
     }
 
-    /** Where it may go from here. */
+    /** Returns the states that may follow this one. */
     public Set<ReplayState> next() {
         return switch (this) {
             case NONE, COMPLETE, FAILED -> EnumSet.of(INITIALIZING);

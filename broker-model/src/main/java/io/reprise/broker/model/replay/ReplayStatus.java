@@ -1,26 +1,28 @@
 package io.reprise.broker.model.replay;
 
 /**
- * The replay of an endpoint at one moment [spec 2.4]. Times are milliseconds of the epoch, 0 = never. All of it is durable.
+ * The current replay status of an endpoint. Times are in Unix milliseconds, and 0 means never. The values survive a
+ * restart unless stated otherwise.
  *
- * @param state how far it is
- * @param startCount replays started, ever
- * @param successCount completed
- * @param failureCount failed or cancelled
- * @param refusedCount starts refused since the broker started
- * @param replayedTxMsgs messages that the last replay has put on the endpoint
- * @param replayedAckedMsgs those of them that have left it
- * @param lastStartTimeMillis when the last one was started
- * @param lastCompleteTimeMillis when one was completed
- * @param lastFailureTimeMillis when one failed
- * @param lastFailure why
- * @param lastTxTimeMillis when it last put messages on the endpoint
- * @param cursorMsgId up to which message of the log it has looked
- * @param rangeEndMsgId the message it ends with
- * @param remainingLogMsgs messages of the log it has not looked at; exact but for the log entries that are cut
- * @param estimatedEndMillis when its range will be done if it goes on as so far; 0 if that is not known
- * @param heldBackMsgs live messages that wait for it
- * @param setAsideMsgs messages that come back if it fails
+ * @param state the state of the last replay
+ * @param startCount replays started
+ * @param successCount replays completed
+ * @param failureCount replays that failed or were cancelled
+ * @param refusedCount start requests rejected since the broker started
+ * @param replayedTxMsgs messages that the last replay has added to the endpoint
+ * @param replayedAckedMsgs replayed messages that have since left the endpoint
+ * @param lastStartTimeMillis when the last replay started
+ * @param lastCompleteTimeMillis when a replay last completed
+ * @param lastFailureTimeMillis when a replay last failed
+ * @param lastFailure the reason for that failure
+ * @param lastTxTimeMillis when the replay last added messages to the endpoint
+ * @param cursorMsgId the id up to which it has scanned the log
+ * @param rangeEndMsgId the last id of its range
+ * @param remainingLogMsgs logged messages not yet scanned; approximate for log entries that are only partly in the
+ *     range
+ * @param estimatedEndMillis the estimated end time at the rate so far; 0 if unknown
+ * @param heldBackMsgs live messages waiting behind the replay
+ * @param setAsideMsgs messages of the previous backlog, which are restored if the replay fails
  * @param skippedMsgs logged messages that the last replay could not read, whatever their topic
  */
 public record ReplayStatus(

@@ -9,20 +9,20 @@ import java.time.InstantSource;
 import java.time.OffsetDateTime;
 import java.util.regex.Pattern;
 
-/** A time as people write it who ask for a replay [spec 2.2]; a relative one becomes an instant only when it is used. Immutable. */
+/** An absolute or relative time in a replay request. A relative time is resolved only when it is used. Immutable. */
 public sealed interface ReplayTime {
-    /** For people. */
+    /** Describes the valid syntax, for error messages. */
     String ALLOWED = "whole Unix seconds (1735689600), a time with an offset (2026-11-30T10:00:00+01:00 or "
             + "2026-11-30T09:00:00Z), or a negative duration (-PT20M)";
 
     Pattern UNIX_SECONDS = Pattern.compile("\\d{1,18}");
 
-    /** The last one of four digits, so that no calculation with milliseconds overflows. */
+    /** The latest accepted time. Limiting years to four digits keeps millisecond arithmetic from overflowing. */
     Instant LAST = Instant.parse("9999-12-31T23:59:59.999Z");
 
     Duration LONGEST_AGO = Duration.ofDays(36_500);
 
-    /** A point in time. */
+    /** An absolute time. */
     record Point(Instant instant) implements ReplayTime {
         @Override
         public Instant at(InstantSource clock) {
@@ -30,7 +30,7 @@ public sealed interface ReplayTime {
         }
     }
 
-    /** So long before it is used. */
+    /** A time that lies the given duration before the moment of use. */
     record Ago(Duration duration) implements ReplayTime {
         @Override
         public Instant at(InstantSource clock) {
@@ -38,14 +38,14 @@ public sealed interface ReplayTime {
         }
     }
 
-    /** The instant, by the clock of whoever asks. */
+    /** Resolves this time against the given clock. */
     Instant at(InstantSource clock);
 
     /**
-     * Reads a time.
+     * Parses a time. It does not check whether the replay log reaches back that far.
      *
-     * @param parameter what it is the value of, for the refusal
-     * @throws BrokerException INVALID_PARAMETER if it is malformed; whether the log reaches back so far is not known here
+     * @param parameter the parameter's name, for the error message
+     * @throws BrokerException INVALID_PARAMETER if it is malformed
      */
     static ReplayTime parse(String parameter, String text) {
         try {

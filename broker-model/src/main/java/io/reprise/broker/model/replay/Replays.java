@@ -14,20 +14,24 @@ import java.util.Map;
 @Deprecated
 public interface Replays {
     /**
-     * Starts a replay; one that runs on the endpoint is cancelled for it. Durable when it returns.
+     * Starts a replay, cancelling any replay that is running on the endpoint. The start is durable when the call
+     * returns.
      *
-     * @return what it selects
-     * @throws io.reprise.broker.model.error.BrokerException {@code REPLAY_DISABLED} without a log that gives out messages, {@code
-     *     REPLAY_START_TIME_NOT_AVAILABLE}, {@code REPLAY_START_MESSAGE_UNAVAILABLE}, {@code REPLAY_PARTITIONED_QUEUE}, {@code
-     *     INVALID_PARAMETER}
+     * @return the selected range
+     * @throws io.reprise.broker.model.error.BrokerException {@code REPLAY_DISABLED} if there is no replay log with
+     *     egress enabled, {@code REPLAY_START_TIME_NOT_AVAILABLE}, {@code REPLAY_START_MESSAGE_UNAVAILABLE}, {@code
+     *     REPLAY_PARTITIONED_QUEUE}, {@code INVALID_PARAMETER}
      */
     ReplayRange start(EndpointKind kind, String endpointName, ReplayRequest request);
 
-    /** What a start would do now; refused as a start would be. Reads all of the range's heads: as long as that takes. */
+    /**
+     * Reports the effect that {@link #start} would have, and throws the same errors. It reads the metadata of every log
+     * entry in the range, which can take a long time.
+     */
     ReplayPreview preview(EndpointKind kind, String endpointName, ReplayRequest request);
 
     /**
-     * Cancels the replay that runs on the endpoint: what was there before comes back.
+     * Cancels the endpoint's running replay, and restores its previous backlog.
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code REPLAY_NOT_RUNNING}
      */
@@ -35,16 +39,18 @@ public interface Replays {
 
     ReplayStatus status(EndpointKind kind, String endpointName);
 
-    /** How many endpoints have a replay in each state; those without one are not counted. At once, as of the last
-     * entry; empty while the VPN is not served. */
+    /**
+     * Returns the number of endpoints in each replay state as of the last log entry, without blocking. Endpoints that
+     * were never replayed are not counted. The map is empty while the VPN is not served.
+     */
     Map<ReplayState, Integer> counts();
 
     /**
-     * Appends one message of the log to an endpoint, as a message of its own; disturbs nothing.
+     * Copies one logged message to the end of an endpoint, as a new message. The existing backlog is not affected.
      *
-     * @return the id it has there
-     * @throws io.reprise.broker.model.error.BrokerException {@code REPLAY_START_MESSAGE_UNAVAILABLE} if the log does not hold it, or
-     *     what the endpoint refuses it with
+     * @return the id of the copy
+     * @throws io.reprise.broker.model.error.BrokerException {@code REPLAY_START_MESSAGE_UNAVAILABLE} if the message is
+     *     not in the log, or the error with which the endpoint rejects the copy
      */
     ReplicationGroupMsgId copy(ReplicationGroupMsgId id, EndpointKind kind, String endpointName);
 }

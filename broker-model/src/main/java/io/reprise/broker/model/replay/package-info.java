@@ -1,4 +1,4 @@
-/** The replay log and replay, as those who ask for it see them [spec 2]. */
+/** The SPI for the replay log and for replays; see docs/replay.md. */
 @NullMarked
 package io.reprise.broker.model.replay;
 

@@ -3,15 +3,15 @@ package io.reprise.broker.model.selector;
 import java.util.Arrays;
 
 /**
- * The pattern of a LIKE [JMS 3.1 §3.8.1.1]. Matching takes at most as many steps as the text is long times the pattern is: a
- * regular expression takes half a minute for four wildcards over 200 characters. Immutable.
+ * A compiled LIKE pattern [JMS 3.1 §3.8.1.1]. Matching takes O(text length × pattern length) steps. A regular
+ * expression is not used, because it takes half a minute for four wildcards over 200 characters. Immutable.
  */
 final class LikePattern {
     private static final int ANY_RUN = -1;
     private static final int ANY_ONE = -2;
     private static final int NO_ESCAPE = -1;
 
-    /** Characters and wildcards. */
+    /** Literal characters, and the negative constants that stand for wildcards. */
     private final int[] parts;
 
     private LikePattern(int[] parts) {
@@ -19,10 +19,10 @@ final class LikePattern {
     }
 
     /**
-     * Reads it.
+     * Compiles a pattern.
      *
-     * @param escape empty for none
-     * @throws IllegalArgumentException if the escape is longer than one character, or escapes nothing
+     * @param escape the escape character; empty for none
+     * @throws IllegalArgumentException if the escape is longer than one character, or the pattern ends with it
      */
     static LikePattern of(String pattern, String escape) {
         if (escape.length() > 1) {
@@ -47,7 +47,10 @@ final class LikePattern {
         return c == '%' ? ANY_RUN : c == '_' ? ANY_ONE : c;
     }
 
-    /** Whether the whole text is as the pattern. A run is as short as it can be, and only the last one is ever made longer. */
+    /**
+     * Returns whether the whole text matches. Each {@code %} first matches as little as possible, and only the latest
+     * one is extended on backtracking.
+     */
     boolean matches(String text) {
         int at = 0;
         int part = 0;

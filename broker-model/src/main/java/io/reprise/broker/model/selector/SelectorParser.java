@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * of Artemis that stored selectors may contain: {@code %}, {@code +} on strings, names in double quotes, and comments.
  */
 public final class SelectorParser {
-    /** In characters. Bounds the stack that evaluation needs. */
+    /** The maximum length of a selector, in characters. It bounds the stack depth of evaluation. */
     public static final int MAX_LENGTH = 4_000;
 
     /** Fields that a selector cannot read, and which would therefore always be null. */
@@ -26,7 +26,7 @@ public final class SelectorParser {
             "JMSDeliveryTime",
             "JMS_Reprise_ReplicationGroupMsgId");
 
-    /** What is known about an operand before there is a message. */
+    /** The static type of an operand, as known at parse time. */
     private enum Type {
         BOOLEAN,
         NUMBER,

@@ -6,7 +6,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Splits the text of a selector into tokens, one at a time. Keywords are case-insensitive; SQL comments are skipped. One thread. */
+/**
+ * Splits a selector into tokens, one at a time. Keywords are case-insensitive, and SQL comments are skipped. Not
+ * thread-safe.
+ */
 final class Tokens {
     private static final Set<String> KEYWORDS =
             Set.of("NOT", "AND", "OR", "BETWEEN", "LIKE", "ESCAPE", "IN", "IS", "TRUE", "FALSE", "NULL");
@@ -30,7 +33,7 @@ final class Tokens {
     }
 
     record Token(Kind kind, String text, int offset) {
-        /** The value of a string literal or a name. */
+        /** Returns the value of a string literal or name, without its quotes. */
         String unquoted() {
             String quote = kind == Kind.STRING ? "'" : "\"";
             return text.startsWith(quote) ? text.substring(1, text.length() - 1).replace(quote + quote, quote) : text;
@@ -55,7 +58,7 @@ final class Tokens {
         return token;
     }
 
-    /** Whether the next token is one of these symbols. */
+    /** Returns whether the next token is one of these symbols. */
     boolean at(String... symbols) {
         return current.kind() == Kind.SYMBOL && List.of(symbols).contains(current.text());
     }

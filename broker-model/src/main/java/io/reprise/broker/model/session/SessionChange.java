@@ -26,7 +26,7 @@ public record SessionChange(String sessionId, String key, byte @Nullable [] valu
         return remove(sessionId, "");
     }
 
-    /** An upper bound of its encoded size. */
+    /** Returns an upper bound on its encoded size. */
     public int sizeBytes() {
         return 16 + 3 * (sessionId.length() + key.length()) + (value == null ? 0 : value.length);
     }

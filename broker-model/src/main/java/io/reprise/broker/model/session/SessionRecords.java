@@ -11,15 +11,15 @@ import java.util.Map;
  * served from memory.
  */
 public interface SessionRecords {
-    /** Session ids in ascending order. */
+    /** Returns the session ids in ascending order. */
     @Forwarded(QUERY)
     List<String> ids();
 
-    /** A copy of a session's records by key; empty if there is no such session. */
+    /** Returns a copy of a session's records by key; empty if there is no such session. */
     @Forwarded(QUERY)
     Map<String, byte[]> of(String sessionId);
 
-    /** Whether any other session has a record with this key. */
+    /** Returns whether any other session has a record with this key. */
     @Forwarded(QUERY)
     boolean existsElsewhere(String sessionId, String key);
 }

@@ -3,9 +3,9 @@ package io.reprise.broker.model.settings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One setting of one kind of object, as declared in its {@link AttributeList}. Immutable; compared by identity.
+ * A setting of one kind of object, declared in an {@link AttributeList}. Immutable; compared by identity.
  *
- * @param <T> its values
+ * @param <T> the type of its values
  */
 public final class Attribute<T> {
     private final int index;
@@ -24,12 +24,12 @@ public final class Attribute<T> {
         this.text = text;
     }
 
-    /** Position in its list. */
+    /** Returns the position in the declaring list. */
     int index() {
         return index;
     }
 
-    /** Its JSON name. */
+    /** Returns the JSON name. */
     public String name() {
         return name;
     }
@@ -42,32 +42,32 @@ public final class Attribute<T> {
         return defaultValue;
     }
 
-    /** Whether its value is never shown. */
+    /** Returns whether the value must never be shown. */
     public boolean isSecret() {
         return type instanceof AttributeType.Secret;
     }
 
-    /** One sentence for people. */
+    /** Returns a one-sentence description. */
     public String text() {
         return text;
     }
 
-    /** The unit of its values; empty if they have none. */
+    /** Returns the unit of the values; empty if they have none. */
     public String unit() {
         return unit;
     }
 
-    /** The allowed values and their unit, for people. */
+    /** Describes the allowed values and their unit, for error messages and the manual. */
     public String allowed() {
         return type.allowed() + (unit.isEmpty() ? "" : " " + unit);
     }
 
-    /** The value that a JSON value (Boolean, Number or String) stands for; null if it is none of the allowed ones. */
+    /** Converts a JSON value (Boolean, Number or String). Returns null if it is not an allowed value. */
     public @Nullable T read(@Nullable Object json) {
         return type.read(json);
     }
 
-    /** The JSON value: Boolean, Long or String. */
+    /** Converts a value to JSON: Boolean, Long or String. */
     public Object write(T value) {
         return type.write(value);
     }

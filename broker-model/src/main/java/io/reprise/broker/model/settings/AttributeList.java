@@ -8,25 +8,27 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of one kind of object, each declared once: validation, the JSON form and the pages under {@code docs/} come from here.
- * Filled while the class that holds it is initialised, and not changed after that.
+ * Declares the settings of one kind of object. Validation, the JSON form and the reference pages under {@code docs/}
+ * are derived from it. A list is filled during its owning class's initialisation, and is not changed afterwards.
  */
 public final class AttributeList {
     private final String ofWhat;
     private final Map<String, Attribute<?>> byName = new LinkedHashMap<>();
     private final Map<String, String> foreign = new LinkedHashMap<>();
 
-    /** @param ofWhat the kind of object, for people, e.g. {@code queue} */
+    /**
+     * @param objectType the kind of object as named in error messages, e.g. {@code queue}
+     */
     public AttributeList(String ofWhat) {
         this.ofWhat = ofWhat;
     }
 
     /**
-     * Adds one.
+     * Declares an attribute.
      *
      * @param name its JSON name
-     * @param unit of a number, else empty
-     * @param text one sentence for people
+     * @param unit the unit of a numeric value; otherwise empty
+     * @param text a one-sentence description
      */
     public <T> Attribute<T> declare(String name, AttributeType<T> type, String unit, T defaultValue, String text) {
         Attribute<T> attribute = new Attribute<>(byName.size(), name, type, unit, defaultValue, text);
@@ -35,8 +37,8 @@ public final class AttributeList {
     }
 
     /**
-     * Says that SEMP has an attribute which is not offered: it is accepted at SEMP's default, so that existing tools work, and refused at
-     * any other value (spec 5.1).
+     * Declares a SEMP attribute that Reprise does not support. It is accepted at SEMP's default value, so that existing
+     * tools work, and rejected at any other value.
      *
      * @param defaultText SEMP's default, as text
      */
@@ -44,28 +46,28 @@ public final class AttributeList {
         foreign.put(name, defaultText);
     }
 
-    /** SEMP's default of an attribute that is not offered; null if it is none of these. */
+    /** Returns SEMP's default for an attribute declared with {@link #declareForeign}; otherwise null. */
     @Nullable
     String foreignDefault(String name) {
         return foreign.get(name);
     }
 
-    /** All of them, in the order in which they are declared. */
+    /** Returns all attributes in declaration order. */
     public Collection<Attribute<?>> all() {
         return Collections.unmodifiableCollection(byName.values());
     }
 
-    /** The attribute of that JSON name; null if there is none. */
+    /** Returns the attribute with this JSON name, or null. */
     public @Nullable Attribute<?> named(String name) {
         return byName.get(name);
     }
 
-    /** For people. */
+    /** Returns the kind of object as named in error messages. */
     public String ofWhat() {
         return ofWhat;
     }
 
-    /** What an object has of which nobody said more. */
+    /** Returns the default values of all attributes. */
     public AttributeValues defaults() {
         return new AttributeValues(
                 this, byName.values().stream().map(Attribute::defaultValue).toArray());

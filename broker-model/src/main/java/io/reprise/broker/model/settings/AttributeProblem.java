@@ -5,16 +5,16 @@ import io.reprise.broker.model.error.ErrorText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why one attribute was refused.
+ * The reason why an attribute was rejected.
  *
- * @param code INVALID_PARAMETER, or NOT_SUPPORTED for a value that this version does not offer
- * @param attribute its JSON name as given
- * @param value as given
- * @param allowed what would have been accepted
+ * @param code INVALID_PARAMETER, or NOT_SUPPORTED for a value that this version does not support
+ * @param attribute the JSON name in the request
+ * @param value the value in the request
+ * @param allowed a description of the valid values
  */
 public record AttributeProblem(
         ErrorCode code, String attribute, @Nullable Object value, String allowed) {
-    /** One clause for people. */
+    /** Formats the problem as one clause of an error message. */
     public String text() {
         String text = ErrorText.value(attribute, value);
         String shown = value instanceof String ? "'" + text + "'" : text;

@@ -7,16 +7,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Between an attribute's value and its JSON form: which values there are, and how people are told. Stateless. */
+/**
+ * The type of an attribute. It validates values, converts them to and from JSON, and describes the allowed ones.
+ * Stateless.
+ */
 public interface AttributeType<T> {
-    /** The value that a JSON value (Boolean, Number or String) stands for; null if it is none of the allowed ones. */
+    /** Converts a JSON value (Boolean, Number or String). Returns null if it is not an allowed value. */
     @Nullable
     T read(@Nullable Object json);
 
-    /** The JSON value: Boolean, Long or String. */
+    /** Converts a value to JSON: Boolean, Long or String. */
     Object write(T value);
 
-    /** The allowed values, for people. */
+    /** Describes the allowed values, for error messages and the manual. */
     String allowed();
 
     /** True or false. */
@@ -37,7 +40,7 @@ public interface AttributeType<T> {
         }
     }
 
-    /** A whole number, bounds included. */
+    /** An integer between inclusive bounds. */
     record Whole(long min, long max) implements AttributeType<Long> {
         @Override
         public @Nullable Long read(@Nullable Object json) {
@@ -55,7 +58,7 @@ public interface AttributeType<T> {
             return min + "–" + max;
         }
 
-        /** The number, whatever Java type the JSON reader gave it; null if it is no whole number of 64 bits. */
+        /** Converts any {@code Number} to a long. Returns null unless the value is a 64-bit integer. */
         private static @Nullable Long whole(@Nullable Object json) {
             if (!(json instanceof Number)) {
                 return null;
@@ -71,7 +74,7 @@ public interface AttributeType<T> {
     /**
      * One of an enum's values.
      *
-     * @param word what it is called
+     * @param word maps a value to its JSON name
      */
     record Choice<E extends Enum<E>>(Class<E> type, Function<E, String> word) implements AttributeType<E> {
         @Override
@@ -93,7 +96,7 @@ public interface AttributeType<T> {
         }
     }
 
-    /** Text, at most so many characters; may be empty. */
+    /** Text with a maximum length; may be empty. */
     record Text(int maxCharacters) implements AttributeType<String> {
         @Override
         public @Nullable String read(@Nullable Object json) {
@@ -112,10 +115,10 @@ public interface AttributeType<T> {
     }
 
     /**
-     * Text of a form.
+     * Text that matches a pattern.
      *
-     * @param form which the whole text has; whether it may be empty too
-     * @param allowed the form, for people
+     * @param form the pattern that the whole text must match, which also decides whether it may be empty
+     * @param allowed describes the pattern in error messages
      */
     record Form(Pattern form, String allowed) implements AttributeType<String> {
         @Override
@@ -130,9 +133,10 @@ public interface AttributeType<T> {
     }
 
     /**
-     * Text that is taken and never shown: no answer, export, log line or refusal has it. A replacement that doesn't give it leaves it.
+     * Write-only text, which never appears in a response, export, log line or error message. Replacing an object
+     * without giving this attribute keeps its value.
      *
-     * @param form of the text
+     * @param form the pattern of the text
      */
     record Secret(Form form) implements AttributeType<String> {
         @Override

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A value for each attribute of one {@link AttributeList}, each within its range. Immutable. */
+/** A valid value for each attribute of an {@link AttributeList}. Immutable. */
 public final class AttributeValues {
     private final AttributeList list;
     private final Object[] values;
@@ -25,10 +25,10 @@ public final class AttributeValues {
     }
 
     /**
-     * These with a JSON object's attributes changed.
+     * Returns a copy with the attributes of a JSON object applied.
      *
      * @param change values are Boolean, Number or String
-     * @throws InvalidSettingsException naming every attribute that is unknown or out of range
+     * @throws InvalidSettingsException listing every attribute that is unknown or out of range
      */
     public AttributeValues with(Map<String, ?> change) {
         List<AttributeProblem> problems = new ArrayList<>();
@@ -39,7 +39,7 @@ public final class AttributeValues {
         return changed;
     }
 
-    /** The same, but what is refused goes to {@code problems}. */
+    /** Like {@link #with(Map)}, but adds invalid attributes to {@code problems} instead of throwing. */
     public AttributeValues with(Map<String, ?> change, List<AttributeProblem> problems) {
         Object[] changed = values.clone();
         change.forEach((name, json) -> {
@@ -70,21 +70,21 @@ public final class AttributeValues {
     }
 
     /**
-     * These with one attribute changed.
+     * Returns a copy with one attribute changed.
      *
-     * @throws InvalidSettingsException if it is out of range
+     * @throws InvalidSettingsException if the value is out of range
      */
     public <T> AttributeValues with(Attribute<T> attribute, T value) {
         return with(Map.of(attribute.name(), attribute.write(value)));
     }
 
-    /** The value of an attribute of this list. */
+    /** Returns the value of an attribute, which must belong to this object's list. */
     @SuppressWarnings("unchecked") // each slot is filled with a value of its attribute's own type
     public <T> T get(Attribute<T> attribute) {
         return (T) values[attribute.index()];
     }
 
-    /** What a replacement begins with: the defaults, and the secrets as they are. */
+    /** Returns the starting point for a full replacement: the defaults, with the current secrets kept. */
     public AttributeValues withoutSettings() {
         Object[] left = list.defaults().values;
         list.all().stream()
@@ -93,14 +93,14 @@ public final class AttributeValues {
         return new AttributeValues(list, left);
     }
 
-    /** The JSON object as it is shown: every attribute but the secrets, in the declared order. */
+    /** Returns the JSON form without secrets, in declaration order. */
     public Map<String, Object> toMap() {
         Map<String, Object> result = toStoredMap();
         list.all().stream().filter(Attribute::isSecret).forEach(secret -> result.remove(secret.name()));
         return result;
     }
 
-    /** The JSON object as it is stored: the secrets too. For the database alone. */
+    /** Returns the JSON form including secrets. Use it only for writing to the database. */
     public Map<String, Object> toStoredMap() {
         Map<String, Object> result = new LinkedHashMap<>();
         list.all().forEach(attribute -> put(result, attribute));

@@ -3,11 +3,12 @@ package io.reprise.broker.model.settings;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The version that something configured is made with; each change adds one. Random: of two that had the same name one after the other no
- * version is the same, so that who has read the first never changes the second for it [spec 5.1]. Thread-safe.
+ * Generates the initial version of a configuration object; each change then adds one. The value is random, so that a
+ * recreated object does not repeat its predecessor's versions. A conditional update based on the old object therefore
+ * cannot change the new one. Thread-safe.
  */
 public final class FirstVersion {
-    /** Far more than changes will ever be, and exact in JSON's numbers. */
+    /** Far larger than any number of changes, and still exact as a JSON number. */
     private static final long BELOW = 1L << 52;
 
     private FirstVersion() {}

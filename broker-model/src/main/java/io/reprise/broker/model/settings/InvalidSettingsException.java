@@ -5,14 +5,14 @@ import io.reprise.broker.model.error.ErrorCode;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Settings were refused: all problems together. Nothing was changed. */
+/** Thrown when settings are rejected. It reports all problems together, and nothing has been changed. */
 public final class InvalidSettingsException extends BrokerException {
     private static final long serialVersionUID = 1L;
 
     private final transient List<AttributeProblem> problems;
 
     /**
-     * @param ofWhat whose settings, for people
+     * @param objectType the kind of object, for the error message
      * @param problems at least one
      */
     public InvalidSettingsException(String ofWhat, List<AttributeProblem> problems) {
@@ -20,12 +20,12 @@ public final class InvalidSettingsException extends BrokerException {
         this.problems = List.copyOf(problems);
     }
 
-    /** One for each attribute refused, at least one. */
+    /** Returns one problem for each rejected attribute. */
     public List<AttributeProblem> problems() {
         return problems;
     }
 
-    /** NOT_SUPPORTED only where nothing is wrong with the request itself. */
+    /** Returns NOT_SUPPORTED only if all problems have that code. */
     private static ErrorCode overall(List<AttributeProblem> problems) {
         return problems.stream().allMatch(problem -> problem.code() == ErrorCode.NOT_SUPPORTED)
                 ? ErrorCode.NOT_SUPPORTED

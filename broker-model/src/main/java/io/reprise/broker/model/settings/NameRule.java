@@ -4,9 +4,9 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 
 /**
- * What the name of an object may be: so many characters, none of {@code * ? ' < > & ;}, and text that has a UTF-8 form.
+ * Validates an object's name: it must have a bounded length, none of {@code * ? ' < > & ;}, and no unpaired surrogate.
  *
- * @param what is named, for people, e.g. {@code endpoint name}
+ * @param label names the value in error messages, e.g. {@code endpoint name}
  */
 public record NameRule(String what, int maxCharacters) {
     private static final String FORBIDDEN = "*?'<>&;\0";
@@ -30,7 +30,7 @@ public record NameRule(String what, int maxCharacters) {
         }
     }
 
-    /** The refusal of a name. */
+    /** Creates the exception for an invalid name. */
     public BrokerException refused(String text, String actual, String allowed) {
         return BrokerException.refused(
                 ErrorCode.INVALID_PARAMETER, what + " '" + text.replace('\0', '?') + "'", actual, allowed);

@@ -29,7 +29,7 @@ public final class SempDefaults {
         return list;
     }
 
-    /** Returns those that SEMP shows when the object is read, as JSON values. */
+    /** Returns the attributes that SEMP includes when the object is read, as JSON values. */
     public static Map<String, Object> readable(String ofWhat) {
         Map<String, Object> values = new LinkedHashMap<>();
         of(ofWhat).forEach((name, text) -> {

@@ -1,4 +1,4 @@
-/** What objects of the management API can be told: attributes, each declared once, and the values they have. */
+/** Declarations of the settings of management API objects, and their validated values. */
 @NullMarked
 package io.reprise.broker.model.settings;
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** Adds moving VPNs between nodes to the public view of the cluster. */
 public interface ClusterSpi extends Cluster {
-    /** Returns the means to move VPNs between nodes; empty on a single server. */
+    /** Returns the interface for moving VPNs between nodes; empty on a single server. */
     Optional<Handovers> handovers();
 
     /** A change of a VPN's owner. The nodes are equal if nothing had to change. */
@@ -22,7 +22,10 @@ public interface ClusterSpi extends Cluster {
          */
         Move handOver(String vpnName, String node);
 
-        /** Moves as few VPNs as needed for the numbers that the members own to differ by at most one. Stops at the first failure. */
+        /**
+         * Moves as few VPNs as possible, until the members' VPN counts differ by at most one. Stops at the first
+         * failure.
+         */
         List<Move> rebalance();
     }
 }

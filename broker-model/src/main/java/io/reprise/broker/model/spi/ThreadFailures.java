@@ -37,7 +37,7 @@ public final class ThreadFailures {
         }
     }
 
-    /** Reports work that only a restart of the server brings back. */
+    /** Reports work that has stopped, and can resume only after a server restart. */
     public void lost(String work, @Nullable Throwable cause) {
         lostWork = work;
         log(work, " failed and cannot be restarted; restart the server", cause);

@@ -74,7 +74,7 @@ public final class ThreadPools implements AutoCloseable {
         return orElse(pool, orElse(start(name + "-reserve", WORKERS), Runnable::run));
     }
 
-    /** An executor never repeats a periodic task that has thrown. */
+    /** Wraps a periodic task so that it keeps running, because an executor never repeats a task that has thrown. */
     private static Runnable surviving(Runnable periodic) {
         return () -> {
             try {

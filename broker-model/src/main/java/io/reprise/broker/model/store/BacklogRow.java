@@ -6,7 +6,7 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
 import java.io.Serializable;
 
-/** A stretch of one lane of an endpoint's backlog: a compressed set of message ids [LOG.md L14]. */
+/** A chunk of one lane of an endpoint's backlog, stored as a compressed set of message ids [LOG.md L14]. */
 @Entity
 @Table(name = "backlog")
 @IdClass(BacklogRow.Key.class)
@@ -57,46 +57,45 @@ public class BacklogRow extends CheckpointRow {
         this.bits = bits;
     }
 
-    /** Whose. */
     public long endpointId() {
         return endpointId;
     }
 
-    /** Of which replay generation. */
+    /** Returns the replay generation of the backlog [LOG.md L22]. */
     public long generation() {
         return generation;
     }
 
-    /** Which lane, encoded. */
+    /** Returns the encoded lane key. */
     public int lane() {
         return lane;
     }
 
-    /** The lowest id the row may hold. */
+    /** Returns the lowest id that the row may hold. */
     public long base() {
         return base;
     }
 
-    /** The first id it may not hold; 0 while it is the lane's last, open row. */
+    /** Returns the exclusive upper bound of the ids; 0 while this is the lane's last, open row. */
     public long endExclusive() {
         return endExclusive;
     }
 
-    /** Ids ever added. */
+    /** Returns the number of ids ever added. */
     public long adds() {
         return adds;
     }
 
-    /** Ids in it. */
+    /** Returns the number of ids currently in the row. */
     public long cardinality() {
         return cardinality;
     }
 
-    /** The compressed bitmap, split at 8 KB. */
+    /** Returns the compressed bitmap. A chunk is split when it reaches 8 KB. */
     public byte[] bits() {
         return bits;
     }
 
-    /** What names a row. */
+    /** The primary key. */
     public record Key(String vpn, long endpointId, long generation, int lane, long base) implements Serializable {}
 }

@@ -7,8 +7,8 @@ import jakarta.persistence.Table;
 import java.io.Serializable;
 
 /**
- * A piece of a large body or branch, stored by the sender's thread before the entry that makes it exist [LOG.md L4]. The
- * database also notes when it was created.
+ * A chunk of a large message body or prepared branch. The sender's thread stores it first, and it takes effect only
+ * when a log entry refers to it [LOG.md L4]. The database also records its creation time.
  */
 @Entity
 @Table(name = "body_chunk")
@@ -37,11 +37,11 @@ public class BodyChunk extends VpnRow {
         this.data = data;
     }
 
-    /** The ownership that stored it. */
+    /** Returns the ownership epoch in which the chunk was stored. */
     public long epoch() {
         return epoch;
     }
 
-    /** What names a row. */
+    /** The primary key. */
     public record Key(String vpn, long epoch, long upload, int chunkNo) implements Serializable {}
 }

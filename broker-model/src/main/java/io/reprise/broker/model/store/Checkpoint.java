@@ -3,7 +3,7 @@ package io.reprise.broker.model.store;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Table;
 
-/** Where recovery begins, and the totals there [LOG.md L15]. */
+/** The point from which recovery reads the log, and the VPN's totals at the checkpoint [LOG.md L15]. */
 @Entity
 @Table(name = "checkpoint")
 public class Checkpoint extends CheckpointRow {
@@ -61,57 +61,63 @@ public class Checkpoint extends CheckpointRow {
         this.newestLoggedMsgId = newestLoggedMsgId;
     }
 
-    /** The lowest commit that is not yet contained in every row; entries below may go. */
+    /**
+     * Returns the oldest commit that is not yet reflected in every checkpoint row. Only earlier entries may be
+     * reclaimed.
+     */
     public long tailFrom() {
         return tailFrom;
     }
 
-    /** The last message id given, 0 if none was. */
+    /** Returns the last message id assigned; 0 if none. */
     public long lastMsgId() {
         return lastMsgId;
     }
 
-    /** The last spooled time, ms. */
+    /** Returns the last spooled time, in Unix milliseconds. */
     public long lastTime() {
         return lastTime;
     }
 
-    /** The id the next endpoint gets. */
+    /** Returns the id for the next endpoint to be created. */
     public long nextEndpointId() {
         return nextEndpointId;
     }
 
-    /** Messages ever put into the replay log. */
+    /** Returns the number of messages ever added to the replay log. */
     public long loggedCount() {
         return loggedCount;
     }
 
-    /** Their bytes. */
+    /** Returns the number of bytes ever added to the replay log. */
     public long loggedBytes() {
         return loggedBytes;
     }
 
-    /** The replay log's low-water mark: what is logged up to this id has left it. */
+    /** Returns the replay log's low-water mark. Messages up to and including this id have been trimmed. */
     public long trimmedThroughMsgId() {
         return trimmedThroughMsgId;
     }
 
-    /** Messages that ever left the replay log. */
+    /** Returns the number of messages ever trimmed from the replay log. */
     public long trimmedCount() {
         return trimmedCount;
     }
 
-    /** Their bytes. */
+    /** Returns the number of bytes ever trimmed from the replay log. */
     public long trimmedBytes() {
         return trimmedBytes;
     }
 
-    /** The message logged last, 0 if none was. */
+    /** Returns the id of the last message added to the replay log; 0 if none. */
     public long newestLoggedMsgId() {
         return newestLoggedMsgId;
     }
 
-    /** The log has the last message of every subject whose last message has a higher id than this [LOG.md L28]. */
+    /**
+     * Returns the history floor. If a subject's newest message has a higher id, that message is still in the log
+     * [LOG.md L28].
+     */
     public long historyFloor() {
         return historyFloor;
     }

@@ -30,7 +30,7 @@ public class ClientSessionRow extends VpnRow {
         return sessionId;
     }
 
-    /** The encoded records. */
+    /** Returns the encoded records. */
     public byte[] content() {
         return content;
     }

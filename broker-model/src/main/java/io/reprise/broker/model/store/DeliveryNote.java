@@ -6,7 +6,7 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
 import java.io.Serializable;
 
-/** What is known about the deliveries of one message on one endpoint; most messages have none [LOG.md L24]. */
+/** The checkpointed delivery state of one message on one endpoint. Most messages have no such row [LOG.md L24]. */
 @Entity
 @Table(name = "delivery_note")
 @IdClass(DeliveryNote.Key.class)
@@ -58,47 +58,54 @@ public class DeliveryNote extends CheckpointRow {
         this.expiration = expiration;
     }
 
-    /** Whose. */
     public long endpointId() {
         return endpointId;
     }
 
-    /** In which backlog of the endpoint it is. */
+    /** Returns the generation of the backlog that holds the message [LOG.md L22]. */
     public long generation() {
         return generation;
     }
 
-    /** The message. */
     public long msgId() {
         return msgId;
     }
 
-    /** Deliveries so far. */
+    /** Returns the number of deliveries counted so far. */
     public int deliveryCount() {
         return deliveryCount;
     }
 
-    /** The number of the delivery that was being made when that was last written; 0 if none. */
+    /** Returns the number of the delivery attempt that was in progress when this was last recorded; 0 if none. */
     public int presented() {
         return presented;
     }
 
-    /** The message whose body it has, if it was moved to or from a dead message queue; else 0 [LOG.md L13]. */
+    /**
+     * Returns the id of the message that holds the body, if this one was moved to or from a dead message queue;
+     * otherwise 0 [LOG.md L13].
+     */
     public long originalMsgId() {
         return originalMsgId;
     }
 
-    /** When a replayed copy expires, ms; 0 = never, or the message is none. */
+    /**
+     * Returns when a replayed copy expires, in Unix milliseconds; 0 if it never does, or if the message is not a
+     * replayed copy.
+     */
     public long expiration() {
         return expiration;
     }
 
-    /** Not to be delivered before, ms; 0 if at once. */
+    /** Returns the earliest delivery time in Unix milliseconds; 0 if the message is not delayed. */
     public long delayedUntil() {
         return delayedUntil;
     }
 
-    /** 0 if the message is not doubted; otherwise its strikes plus one. */
+    /**
+     * Returns 0 unless a consumer may have seen the message in an uncounted attempt. Otherwise returns one plus the
+     * number of lost connections blamed on the message.
+     */
     public int doubt() {
         return doubt;
     }
@@ -109,6 +116,6 @@ public class DeliveryNote extends CheckpointRow {
         return this;
     }
 
-    /** What names a row. */
+    /** The primary key. */
     public record Key(String vpn, long endpointId, long generation, long msgId) implements Serializable {}
 }

@@ -6,7 +6,7 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
 import java.io.Serializable;
 
-/** A queue or durable topic endpoint as configured. Its id is never used again [LOG.md L12]. */
+/** The configuration of a queue or durable topic endpoint. Endpoint ids are never reused [LOG.md L12]. */
 @Entity
 @Table(name = "endpoint")
 @IdClass(EndpointEntity.Key.class)
@@ -30,21 +30,21 @@ public class EndpointEntity extends SettingsRow {
         this.name = name;
     }
 
-    /** Surrogate, from 1. */
+    /** Returns the surrogate key, starting at 1. */
     public long endpointId() {
         return endpointId;
     }
 
-    /** What it is; at most 16 characters. */
+    /** Returns the endpoint's kind, which has at most 16 characters. */
     public String kind() {
         return kind;
     }
 
-    /** Unique within VPN and kind, case-sensitive; at most 200 characters. */
+    /** Returns the name, which has at most 200 characters. It is case-sensitive, and unique within the VPN and kind. */
     public String name() {
         return name;
     }
 
-    /** What names a row. */
+    /** The primary key. */
     public record Key(String vpn, long endpointId) implements Serializable {}
 }

@@ -6,7 +6,7 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
 import java.io.Serializable;
 
-/** An endpoint's sums as of a commit. */
+/** An endpoint's totals as of a commit. */
 @Entity
 @Table(name = "endpoint_total")
 @IdClass(EndpointTotal.Key.class)
@@ -46,31 +46,35 @@ public class EndpointTotal extends CheckpointRow {
         this.replay = replay;
     }
 
-    /** Whose. */
     public long endpointId() {
         return endpointId;
     }
 
-    /** The backlog of its last replay's copies; 0 if there was none. */
+    /**
+     * Returns the generation of the backlog that holds the last replay's copies; 0 if the endpoint was never replayed.
+     */
     public long generation() {
         return generation;
     }
 
-    /** Their bytes. */
+    /** Returns the total size of the endpoint's messages. */
     public long sizeBytes() {
         return sizeBytes;
     }
 
-    /** Up to which ids messages may have been presented, in the form of the engine's state [LOG.md L24]; empty if none. */
+    /**
+     * Returns the encoded horizons, which are the ids up to which messages may have been presented [LOG.md L24]; empty
+     * if there are none.
+     */
     public byte[] horizons() {
         return horizons;
     }
 
-    /** Its backlogs and the facts of its replay, in the form of the engine's state; empty if it was never replayed. */
+    /** Returns the encoded backlogs and replay progress; empty if the endpoint was never replayed. */
     public byte[] replay() {
         return replay;
     }
 
-    /** What names a row. */
+    /** The primary key. */
     public record Key(String vpn, long endpointId) implements Serializable {}
 }

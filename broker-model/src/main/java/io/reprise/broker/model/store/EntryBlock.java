@@ -6,7 +6,10 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
 import java.io.Serializable;
 
-/** The sparse index of a stretch of the log: how much of each entry still lives [LOG.md L16, L17]. */
+/**
+ * A block of the log's sparse index. It records how much of each entry in a range is still referenced [LOG.md L16,
+ * L17].
+ */
 @Entity
 @Table(name = "entry_block")
 @IdClass(EntryBlock.Key.class)
@@ -26,16 +29,16 @@ public class EntryBlock extends VpnRow {
         this.content = content;
     }
 
-    /** The first entry it tells of. */
+    /** Returns the commit number of the first entry in the block. */
     public long firstCommitNo() {
         return firstCommitNo;
     }
 
-    /** The index, encoded. */
+    /** Returns the encoded index. */
     public byte[] content() {
         return content;
     }
 
-    /** What names a row. */
+    /** The primary key. */
     public record Key(String vpn, long firstCommitNo) implements Serializable {}
 }

@@ -8,8 +8,8 @@ import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry of a VPN's log: one row, one commit [LOG.md L1, L7, L11]. The key is the fence: two owners cannot both fill
- * a slot.
+ * One entry of a VPN's log, written as one row in one commit [LOG.md L1, L7, L11]. The primary key fences former
+ * owners, because two owners cannot both insert the same commit number.
  */
 @Entity
 @Table(name = "log_entry")
@@ -65,7 +65,7 @@ public class LogEntry extends VpnRow {
         this.body = body;
     }
 
-    /** An entry read without its body. */
+    /** Creates an entry that was read without its body. */
     public LogEntry(
             String vpn,
             long commitNo,
@@ -80,56 +80,56 @@ public class LogEntry extends VpnRow {
         this(vpn, commitNo, epoch, nonce, firstMsgId, lastMsgId, firstTime, lastTime, bodyBytes, head, null);
     }
 
-    /** The slot, gap-free from 1. */
+    /** Returns the commit number. The numbers are consecutive, starting at 1. */
     public long commitNo() {
         return commitNo;
     }
 
-    /** The ownership that wrote it. */
+    /** Returns the ownership epoch in which the entry was written. */
     public long epoch() {
         return epoch;
     }
 
-    /** Random, the same over all attempts to write this entry [LOG.md L2]. */
+    /** Returns a random value that is the same in all attempts to write this entry [LOG.md L2]. */
     public long nonce() {
         return nonce;
     }
 
-    /** The first message id given in it; 0 if none. */
+    /** Returns the first message id assigned in this entry; 0 if none. */
     public long firstMsgId() {
         return firstMsgId;
     }
 
-    /** The last message id given in it; 0 if none. */
+    /** Returns the last message id assigned in this entry; 0 if none. */
     public long lastMsgId() {
         return lastMsgId;
     }
 
-    /** The first spooled time in it, ms. */
+    /** Returns the entry's first spooled time, in Unix milliseconds. */
     public long firstTime() {
         return firstTime;
     }
 
-    /** The last spooled time in it, ms. */
+    /** Returns the entry's last spooled time, in Unix milliseconds. */
     public long lastTime() {
         return lastTime;
     }
 
-    /** Length of {@code body}, also when that was not read. */
+    /** Returns the length of {@code body}, even if the body was not read. */
     public int bodyBytes() {
         return bodyBytes;
     }
 
-    /** Effects, directory and totals, encoded. */
+    /** Returns the encoded metadata: the effects, the message directory and the running totals. */
     public byte[] head() {
         return head;
     }
 
-    /** Payloads, encoded; null when only heads were read. */
+    /** Returns the encoded payloads; null if only the head was read. */
     public byte @Nullable [] body() {
         return body;
     }
 
-    /** What names a row. */
+    /** The primary key. */
     public record Key(String vpn, long commitNo) implements Serializable {}
 }

@@ -8,7 +8,7 @@ import java.io.Serializable;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction branch prepared and not decided [LOG.md L26]. */
+/** The checkpoint of an XA branch that is in doubt or has a heuristic outcome [LOG.md L26]. */
 @Entity
 @Table(name = "prepared_branch")
 @IdClass(PreparedBranch.Key.class)
@@ -40,32 +40,32 @@ public class PreparedBranch extends CheckpointRow {
         this.content = content;
     }
 
-    /** Of the Xid. */
+    /** Returns the Xid's format id. */
     public int formatId() {
         return formatId;
     }
 
-    /** Global transaction id, 1–64 bytes. */
+    /** Returns the global transaction id, 1–64 bytes. */
     public byte[] gtrid() {
         return gtrid;
     }
 
-    /** Branch qualifier, 0–64 bytes. */
+    /** Returns the branch qualifier, 0–64 bytes. */
     public byte[] bqual() {
         return bqual;
     }
 
-    /** The entry that prepared it, or 0 if the row holds a heuristic outcome. */
+    /** Returns the commit number of the prepare entry, or 0 if the row holds a heuristic outcome. */
     public long prepareCommitNo() {
         return prepareCommitNo;
     }
 
-    /** The branch, encoded. */
+    /** Returns the encoded branch. */
     public byte[] content() {
         return content;
     }
 
-    /** What names a row. */
+    /** The primary key. */
     public record Key(String vpn, int formatId, byte[] gtrid, byte[] bqual) implements Serializable {
         @Override
         public boolean equals(@Nullable Object other) {

@@ -7,7 +7,7 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
 import java.io.Serializable;
 
-/** What was accepted of a publisher that numbers its messages [spec 1.2]. */
+/** The sequence numbers accepted from one publisher, kept for duplicate detection. */
 @Entity
 @Table(name = "publisher_sequence")
 @IdClass(PublisherSequence.Key.class)
@@ -31,21 +31,24 @@ public class PublisherSequence extends CheckpointRow {
         this.window = window;
     }
 
-    /** Its id, with the user's name before it unless that is {@code default}; at most 300 characters, case-sensitive. */
+    /**
+     * Returns the publisher id, prefixed with the username unless that is {@code default}. It is case-sensitive, and
+     * has at most 300 characters.
+     */
     public String publisherId() {
         return publisherId;
     }
 
-    /** The highest sequence accepted. */
+    /** Returns the highest accepted sequence. */
     public long highest() {
         return highest;
     }
 
-    /** Which of the 1,024 below it were, at most 128 bytes. */
+    /** Returns a bitmap of the accepted sequences among the 1,024 below the highest; at most 128 bytes. */
     public byte[] window() {
         return window;
     }
 
-    /** What names a row. */
+    /** The primary key. */
     public record Key(String vpn, String publisherId) implements Serializable {}
 }

@@ -3,7 +3,7 @@ package io.reprise.broker.model.store;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Table;
 
-/** The replay log of a VPN, which has one at most [spec 2.1]. What it holds is in the log's entries. */
+/** The configuration of a VPN's replay log. A VPN has at most one, and its messages are stored in the log entries. */
 @Entity
 @Table(name = "replay_log")
 public class ReplayLogEntity extends SettingsRow {
@@ -18,7 +18,7 @@ public class ReplayLogEntity extends SettingsRow {
         this.name = name;
     }
 
-    /** At most 185 characters, case-sensitive. */
+    /** Returns the name, which is case-sensitive and has at most 185 characters. */
     public String name() {
         return name;
     }

@@ -23,11 +23,14 @@ public class ReplayLogFilterEntity extends VpnRow {
         this.filter = filter;
     }
 
-    /** The filter, an exception with its {@code !}; at most 251 bytes, case-sensitive. */
+    /**
+     * Returns the filter, including the leading {@code !} of an exception. It is case-sensitive, and has at most 251
+     * bytes.
+     */
     public String filter() {
         return filter;
     }
 
-    /** What names a row. */
+    /** The primary key. */
     public record Key(String vpn, String filter) implements Serializable {}
 }

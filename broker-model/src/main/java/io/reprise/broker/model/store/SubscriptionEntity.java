@@ -27,16 +27,18 @@ public class SubscriptionEntity extends VpnRow {
         this.filter = filter;
     }
 
-    /** Whose. */
     public long endpointId() {
         return endpointId;
     }
 
-    /** The filter, an exception with its {@code !}; at most 251 bytes, case-sensitive. */
+    /**
+     * Returns the filter, including the leading {@code !} of an exception. It is case-sensitive, and has at most 251
+     * bytes.
+     */
     public String filter() {
         return filter;
     }
 
-    /** What names a row. */
+    /** The primary key. */
     public record Key(String vpn, long endpointId, String filter) implements Serializable {}
 }

@@ -5,7 +5,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
-/** A VPN that exists on this database. */
+/** A VPN's identity and settings. */
 @Entity
 @Table(name = "vpn")
 public class Vpn {
@@ -18,7 +18,6 @@ public class Vpn {
     @Column(updatable = false)
     private long created;
 
-    /** The entry that this origin began with; 0 if the VPN was made with it. */
     @Column(name = "origin_commit_no", updatable = false)
     private long originCommitNo;
 
@@ -38,32 +37,35 @@ public class Vpn {
         this.version = version;
     }
 
-    /** 1–32 characters. */
+    /** Returns the name, which has 1–32 characters. */
     public String name() {
         return name;
     }
 
-    /** Random; the first half of its {@code replicationGroupMsgId}s [spec 1.2]. */
+    /** Returns the random value that forms the first half of the VPN's {@code replicationGroupMsgId} values. */
     public long origin() {
         return origin;
     }
 
-    /** When it was made, ms. */
+    /** Returns the creation time in Unix milliseconds. */
     public long created() {
         return created;
     }
 
-    /** The entry that this origin began with: where a backup was restored. 0 if the VPN was made with it. */
+    /**
+     * Returns the commit number at which the current origin began, for example after a restore; 0 if the origin has
+     * never changed.
+     */
     public long originCommitNo() {
         return originCommitNo;
     }
 
-    /** The JSON object of the management API; what is missing has its default. */
+    /** Returns the settings as the management API's JSON object. A missing attribute has its default. */
     public String settings() {
         return settings;
     }
 
-    /** Rises with every change of the settings. */
+    /** Returns a number that increases with every change of the settings. */
     public long version() {
         return version;
     }

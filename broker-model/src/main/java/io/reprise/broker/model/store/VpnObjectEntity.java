@@ -6,7 +6,7 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
 import java.io.Serializable;
 
-/** A named object of a VPN that is neither an endpoint nor its replay log. */
+/** A VPN's named configuration object, other than an endpoint or the replay log. */
 @Entity
 @Table(name = "vpn_object")
 @IdClass(VpnObjectEntity.Key.class)
@@ -32,21 +32,21 @@ public class VpnObjectEntity extends SettingsRow {
         this.name = name;
     }
 
-    /** A constant of {@link io.reprise.broker.model.object.ObjectKind}. */
+    /** Returns the name of an {@link io.reprise.broker.model.object.ObjectKind} constant. */
     public String kind() {
         return kind;
     }
 
-    /** The object it belongs to; empty if it belongs to none. */
+    /** Returns the parent object's name; empty for a top-level object. */
     public String parent() {
         return parent;
     }
 
-    /** Case-sensitive. */
+    /** Returns the case-sensitive name. */
     public String name() {
         return name;
     }
 
-    /** What names a row. */
+    /** The primary key. */
     public record Key(String vpn, String kind, String parent, String name) implements Serializable {}
 }

@@ -4,8 +4,8 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Table;
 
 /**
- * Who owns a VPN. A takeover raises the epoch; every writing transaction but the append touches this row first, and
- * finds out so that it lost the VPN [LOG.md L7, L8].
+ * The current owner of a VPN. A takeover increments the epoch. Every write transaction except the log append updates
+ * this row first, and so detects that its broker has lost the VPN [LOG.md L7, L8].
  */
 @Entity
 @Table(name = "vpn_owner")
@@ -30,22 +30,25 @@ public class VpnOwner extends VpnRow {
         this.since = since;
     }
 
-    /** Number of the ownership, from 1. */
+    /** Returns the ownership epoch, starting at 1. */
     public long epoch() {
         return epoch;
     }
 
-    /** Changed by every guarded transaction; its value means nothing. */
+    /**
+     * Returns a counter that every fenced transaction increments. A decrease reveals that the database has lost commits
+     * [LOG.md L9].
+     */
     public long touch() {
         return touch;
     }
 
-    /** Who it is, for people. */
+    /** Returns the owner's display name. */
     public String node() {
         return node;
     }
 
-    /** When it took over, ms by the database's clock. */
+    /** Returns the takeover time in Unix milliseconds, by the database's clock. */
     public long since() {
         return since;
     }

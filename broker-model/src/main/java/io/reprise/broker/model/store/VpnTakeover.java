@@ -7,8 +7,8 @@ import jakarta.persistence.Table;
 import java.io.Serializable;
 
 /**
- * A change of owner that happened, and the opening entry that it wrote. Those entries are never deleted: their slots are
- * the only ones in which a former owner could still try something new [LOG.md L7].
+ * Records a change of owner and the opening entry that it wrote. Opening entries are never deleted, because their
+ * commit numbers are the only ones that a former owner could still try to insert [LOG.md L7].
  */
 @Entity
 @Table(name = "vpn_takeover")
@@ -35,26 +35,26 @@ public class VpnTakeover extends VpnRow {
         this.since = since;
     }
 
-    /** Number of the ownership that it began. */
+    /** Returns the ownership epoch that the takeover began. */
     public long epoch() {
         return epoch;
     }
 
-    /** The slot of its opening entry. */
+    /** Returns the commit number of the opening entry. */
     public long commitNo() {
         return commitNo;
     }
 
-    /** Who took over, for people. */
+    /** Returns the new owner's display name. */
     public String node() {
         return node;
     }
 
-    /** When, ms by the database's clock. */
+    /** Returns the takeover time in Unix milliseconds, by the database's clock. */
     public long since() {
         return since;
     }
 
-    /** What names a row. */
+    /** The primary key. */
     public record Key(String vpn, long epoch) implements Serializable {}
 }

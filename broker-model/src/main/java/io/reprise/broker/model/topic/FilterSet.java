@@ -4,9 +4,11 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The filters of one endpoint or one replay log, taken together: a topic is attracted if an inclusion matches it and no exception
- * does, in whatever order they were made; exceptions alone attract nothing (spec 1.3). Immutable. For a handful of filters; the
- * engine's routing answers the same question for a million.
+ * The combined filters of an endpoint or replay log. A topic matches if at least one inclusion matches it and no
+ * exception does, regardless of their order. A set that has only exceptions matches nothing. Immutable.
+ *
+ * <p>Matching is linear in the number of filters, so it suits small sets. The engine's routing table applies the same
+ * rule to a million filters.
  */
 public record FilterSet(List<TopicFilter> filters) {
     public FilterSet {

@@ -3,13 +3,14 @@ package io.reprise.broker.model.topic;
 import java.util.Objects;
 
 /**
- * Selects topics, level by level (spec 1.3): {@code *} alone is exactly one level, {@code abc*} a level that starts with
- * {@code abc}, {@code >} alone as the last level one or more further levels; anywhere else these characters are literals. A
- * wildcard in level 1 never matches topics that start with {@code #P2P}; a level 1 that is {@code *} or {@code >} alone matches no
- * topic that starts with {@code $}.
+ * A pattern that matches topics level by level. {@code *} matches exactly one level, and {@code abc*} a level that
+ * starts with {@code abc}. A last level of {@code >} matches one or more levels. In any other position these characters
+ * are literals. A wildcard in the first level never matches a topic that starts with {@code #P2P}. A first level that
+ * is only {@code *} or {@code >} does not match topics that start with {@code $}.
  *
- * <p>On endpoints and replay logs a leading {@code !} makes an exception; how inclusions and exceptions combine is in
- * {@link FilterSet}. For direct subscribers {@code !} is a literal. Immutable; equal if text and role are.
+ * <p>On endpoints and replay logs, a leading {@code !} marks an exception, which excludes topics; see {@link
+ * FilterSet}. For direct subscribers {@code !} is a literal. Immutable. Filters are equal if their text and exception
+ * flag are equal.
  */
 public final class TopicFilter implements Comparable<TopicFilter> {
     private final String text;
@@ -22,20 +23,20 @@ public final class TopicFilter implements Comparable<TopicFilter> {
     }
 
     /**
-     * A filter of an endpoint or a replay log, on which {@code !} makes an exception.
+     * Parses a filter for an endpoint or replay log, where a leading {@code !} marks an exception.
      *
-     * @throws io.reprise.broker.model.error.BrokerException INVALID_TOPIC if what follows the {@code !} is no valid topic text
+     * @throws io.reprise.broker.model.error.BrokerException INVALID_TOPIC if the pattern is not valid topic text
      */
     public static TopicFilter of(String text) {
         return new TopicFilter(text, text.startsWith("!"));
     }
 
-    /** A filter of a direct subscriber, to whom {@code !} is a literal. */
+    /** Parses a filter for a direct subscriber, where {@code !} is a literal. */
     public static TopicFilter ofDirectSubscriber(String text) {
         return new TopicFilter(text, false);
     }
 
-    /** As given, with the {@code !} of an exception. */
+    /** Returns the original text, including the {@code !} of an exception. */
     public String text() {
         return text;
     }
@@ -44,14 +45,14 @@ public final class TopicFilter implements Comparable<TopicFilter> {
         return exception;
     }
 
-    /** What topics are held against: the text without the {@code !} of an exception. */
+    /** Returns the text without the {@code !} of an exception. */
     public String pattern() {
         return exception ? text.substring(1) : text;
     }
 
     /**
-     * Whether the pattern selects the topic; for an exception this means that the topic is excepted. Walks the text: right for a few
-     * filters, and the oracle of the engine's trie.
+     * Returns whether the pattern matches the topic; for an exception, that means the topic is excluded. This simple
+     * implementation suits a few filters, and is the reference that the engine's trie is tested against.
      */
     public boolean matches(TopicName topic) {
         String[] filterLevels = pattern().split("/", -1);
@@ -87,7 +88,7 @@ public final class TopicFilter implements Comparable<TopicFilter> {
         return filterLevel.equals(topicLevel);
     }
 
-    /** By text, which is also the order in which they are listed. */
+    /** Orders filters by text, as in listings. */
     @Override
     public int compareTo(TopicFilter other) {
         int byText = text.compareTo(other.text);

@@ -1,15 +1,15 @@
 package io.reprise.broker.model.topic;
 
 /**
- * The topic of a message: 1–250 bytes of UTF-8 in at most 128 levels, without NUL; case-sensitive, empty levels are legal, wildcard
- * characters are literals (spec 1.2, 1.3). Or a queue's network topic, {@code #P2P/QUE/<queue>}, whose length follows from the queue
- * name's own limit. A name exists only if it is valid.
+ * The validated topic of a message. It has 1–250 bytes of UTF-8, at most 128 levels and no NUL. It is case-sensitive,
+ * may have empty levels, and treats wildcard characters as literals. A queue's network topic, {@code #P2P/QUE/<queue>},
+ * is limited by the maximum length of a queue name instead.
  */
 public record TopicName(String text) implements Comparable<TopicName> {
-    /** What the network topic of a queue starts with. */
+    /** The prefix of a queue's network topic, through which messages are sent directly to that queue. */
     public static final String QUEUE_PREFIX = "#P2P/QUE/";
 
-    /** First characters of the topics that are reserved for addressing one receiver. */
+    /** The prefix of the topics reserved for point-to-point addressing. */
     public static final String RESERVED_PREFIX = "#P2P";
 
     private static final String TEMPORARY_PREFIX = "#P2P/TOP/";
@@ -30,17 +30,17 @@ public record TopicName(String text) implements Comparable<TopicName> {
         return new TopicName(text);
     }
 
-    /** The network topic of a queue; whether such a queue exists is for the engine to say. */
+    /** Returns the network topic of a queue, without checking that the queue exists. */
     public static TopicName queueTopic(String queueName) {
         return new TopicName(QUEUE_PREFIX + queueName);
     }
 
-    /** A topic that is one connection's: no wildcard in a first level matches it. */
+    /** Returns a temporary topic, which is private to one connection. No first-level wildcard matches it. */
     public static TopicName ofTemporary(String rest) {
         return new TopicName(TEMPORARY_PREFIX + rest);
     }
 
-    /** Whether a topic of that name is temporary. */
+    /** Returns whether the text names a temporary topic. */
     public static boolean isTemporary(String text) {
         return text.startsWith(TEMPORARY_PREFIX);
     }
@@ -55,7 +55,7 @@ public record TopicName(String text) implements Comparable<TopicName> {
     }
 
     /**
-     * The queue that this network topic addresses.
+     * Returns the name of the queue that this network topic addresses.
      *
      * @throws IllegalStateException if this is not a queue's network topic
      */
@@ -66,7 +66,7 @@ public record TopicName(String text) implements Comparable<TopicName> {
         return text.substring(QUEUE_PREFIX.length());
     }
 
-    /** Length of the UTF-8 form, which quotas count. */
+    /** Returns the length in UTF-8 bytes, as charged to quotas. */
     public int utf8Length() {
         return TopicText.utf8Length("topic", text, 0);
     }

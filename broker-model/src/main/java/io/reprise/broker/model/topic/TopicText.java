@@ -3,7 +3,7 @@ package io.reprise.broker.model.topic;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 
-/** The rules that a topic and a filter's pattern share (spec 1.2). */
+/** The validation rules shared by topics and filter patterns. */
 final class TopicText {
     static final char SEPARATOR = '/';
     static final int MAX_BYTES = 250;
@@ -11,7 +11,7 @@ final class TopicText {
 
     private TopicText() {}
 
-    /** Refuses text that is no topic; {@code what} names its role in the error. */
+    /** Throws if the text is not a valid topic. {@code label} names the value in the error message. */
     static void require(String what, String text) {
         if (text.isEmpty() || text.length() > MAX_BYTES) {
             throw refused(what, text, text.length() + " characters", "1–" + MAX_BYTES + " bytes of UTF-8");
@@ -38,7 +38,7 @@ final class TopicText {
         return levels;
     }
 
-    /** Bytes of the UTF-8 form from {@code start} on; refuses NUL and what has no UTF-8 form. */
+    /** Returns the UTF-8 length of the text from {@code start} on. Throws for NUL or an unpaired surrogate. */
     static int utf8Length(String what, String text, int start) {
         int bytes = 0;
         for (int i = start; i < text.length(); i++) {
@@ -47,7 +47,10 @@ final class TopicText {
         return bytes;
     }
 
-    /** Bytes that the UTF-16 unit at {@code i} adds; each half of a surrogate pair adds two of the pair's four. */
+    /**
+     * Returns the UTF-8 length of the UTF-16 unit at {@code i}. Each half of a surrogate pair counts as two of the
+     * pair's four bytes.
+     */
     private static int utf8Bytes(String what, String text, int i) {
         char c = text.charAt(i);
         if (c == 0) {

@@ -1,4 +1,4 @@
-/** Topic names and the filters that select them (spec 1.2, 1.3). */
+/** Topic names and topic filters. */
 @NullMarked
 package io.reprise.broker.model.topic;
 

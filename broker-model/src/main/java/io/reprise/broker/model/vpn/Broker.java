@@ -13,25 +13,28 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The broker of this server: its VPNs, and what says how it fares. A plain, thread-safe object; any thread may call it. */
+/**
+ * This server's broker: the entry point to its VPNs, health checks and metrics. It is a plain, thread-safe object
+ * rather than an EJB.
+ */
 public interface Broker {
-    /** The name of the VPN that exists from the first start on. */
+    /** The name of the VPN that is created at the first start. */
     String DEFAULT_VPN = "default";
 
     /**
-     * A VPN by name, for publishing and consuming, without access rules: for the broker's own parts. It may be recovering: its own methods
-     * say so.
+     * Returns a VPN for publishing and consuming without access rules, for the broker's own components. The VPN may
+     * still be recovering, which its methods report.
      *
-     * @throws io.reprise.broker.model.error.BrokerException if there is none of that name
+     * @throws io.reprise.broker.model.error.BrokerException if the VPN does not exist
      */
     MessageVpn vpn(String name);
 
     /**
-     * The same for a client: each of its methods refuses what the client may not by the VPN's access rules as they are then (spec 5.4),
-     * with {@code ACCESS_DENIED}, and nothing has happened.
+     * Returns a VPN on behalf of a client. Each of its methods checks the access rules in force at the time of the
+     * call. A denied call fails with {@code ACCESS_DENIED} and has no effect.
      *
-     * @throws io.reprise.broker.model.error.BrokerException if there is none of that name, or {@code ACCESS_DENIED} if the client may
-     *     not connect to it now
+     * @throws io.reprise.broker.model.error.BrokerException if the VPN does not exist, or {@code ACCESS_DENIED} if the
+     *     client may not connect to it
      */
     MessageVpn vpn(String name, ClientIdentity client);
 
@@ -45,7 +48,10 @@ public interface Broker {
         vpn(vpnName);
     }
 
-    /** The names of all VPNs that are known here, sorted; before the database was reached the default one alone. */
+    /**
+     * Returns the sorted names of all VPNs known to this server. Until the database has been reached, that is only the
+     * default VPN.
+     */
     List<String> vpnNames();
 
     /**
@@ -58,47 +64,57 @@ public interface Broker {
     }
 
     /**
-     * The same VPN, for administrators.
+     * Returns the administration interface of a VPN.
      *
-     * @throws io.reprise.broker.model.error.BrokerException if there is none of that name
+     * @throws io.reprise.broker.model.error.BrokerException if the VPN does not exist
      */
     VpnAdministration administration(String vpnName);
 
     /**
-     * Creates a VPN, durable when this returns; it is served then, or soon after: its own methods say so.
+     * Creates a VPN durably. It may still be starting when the call returns, which its methods report.
      *
-     * @return as it is stored
+     * @return the stored configuration
      * @throws io.reprise.broker.model.error.BrokerException {@code ALREADY_EXISTS}; nothing has changed
      */
     VpnView createVpn(VpnName name, VpnSettings settings);
 
     /**
-     * Deletes a VPN on which nothing is left: no endpoint but its own dead message queue, no message, no prepared branch. Who is
-     * connected to it loses it; a later one of the same name knows nothing of it. A VPN that cannot start because its data is
-     * damaged is deleted with all that it holds.
+     * Deletes an empty VPN: it must have no messages, no prepared branches and no endpoints except its dead message
+     * queue. Its clients are disconnected, and a later VPN of the same name inherits nothing. A VPN that cannot start
+     * because its data is damaged is deleted with all its content.
      *
      * @param expectedVersion the version it must still have, or -1 for any
-     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}, {@code VERSION_CONFLICT}, {@code NOT_ALLOWED} (the
-     *     default one, or what is left on it, named), or as a change of a VPN that is not served here; nothing has changed
+     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}, {@code VERSION_CONFLICT}, {@code
+     *     NOT_ALLOWED} for the default VPN or one that is not empty, or if this server does not serve the VPN; nothing
+     *     has changed
      */
     void deleteVpn(String name, long expectedVersion);
 
-    /** Returns the Routing singleton. Ask at each use: the reference of a stopped container is replaced by a plain object. */
+    /**
+     * Returns the Routing singleton. Do not cache the result, because a plain object replaces the EJB reference when
+     * the container stops.
+     */
     default Routing routing() {
         throw new UnsupportedOperationException("This broker has no Routing singleton");
     }
 
-    /** Returns the Replay singleton. Ask at each use: the reference of a stopped container is replaced by a plain object. */
+    /**
+     * Returns the Replay singleton. Do not cache the result, because a plain object replaces the EJB reference when the
+     * container stops.
+     */
     default Replay replay() {
         throw new UnsupportedOperationException("This broker has no Replay singleton");
     }
 
-    /** Returns the Redelivery singleton. Ask at each use: the reference of a stopped container is replaced by a plain object. */
+    /**
+     * Returns the Redelivery singleton. Do not cache the result, because a plain object replaces the EJB reference when
+     * the container stops.
+     */
     default Redelivery redelivery() {
         throw new UnsupportedOperationException("This broker has no Redelivery singleton");
     }
 
-    /** Export and import of what is configured, for administrators. */
+    /** Returns the interface for exporting and importing the configuration. */
     BrokerDefinitions definitions();
 
     /** Returns the broker's nodes and the owners of its VPNs. */
@@ -106,15 +122,18 @@ public interface Broker {
         throw new UnsupportedOperationException("This broker has no view of its nodes");
     }
 
-    /** One line for each thing that must work. Never touches the database; at most one second old. */
+    /**
+     * Returns one health check per required component. The results are at most one second old, and the call never
+     * accesses the database.
+     */
     List<HealthCheck> health();
 
-    /** Lets the adapter (or another part) say how it fares; a later one of the same name replaces it. */
+    /** Reports the health of the adapter or another component, replacing any earlier check of the same name. */
     void reportHealth(HealthCheck check);
 
     /**
-     * What those share who work with this broker, one of each type, made by whoever asks first: a server starts several adapters from
-     * one archive, one for each place that configures it.
+     * Returns the broker-wide instance of a type, creating it on first use. This lets adapters share state: a server
+     * starts one adapter instance for each place that configures the archive.
      */
     <T> T shared(Class<T> type, Supplier<T> maker);
 
@@ -127,8 +146,8 @@ public interface Broker {
     void writeMetrics(OutputStream out) throws IOException;
 
     /**
-     * Ends this broker: no new presentations, running settlements get up to {@code drain}, then the committers stop and
-     * connections close. Called by the adapter's {@code stop} (the last adapter's, if there are several), which comes last [LOG.md L29]; a second call does nothing.
+     * Stops the broker. It stops presenting messages, waits up to {@code drain} for settlements in progress, and then
+     * stops the committers and closes the connections. The last adapter to stop calls it [LOG.md L29]. Idempotent.
      */
     void close(Duration drain);
 }

@@ -4,7 +4,8 @@ import io.reprise.broker.model.access.ClientIdentity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names the VPN that a call to {@link Routing}, {@link Replay} or {@link Redelivery} addresses, and whose access rules apply.
+ * Identifies the VPN that a call to {@link Routing}, {@link Replay} or {@link Redelivery} addresses, and the client
+ * whose access rules apply.
  *
  * @param client the authenticated client; null for management code that has already authorized the call
  */

@@ -2,7 +2,7 @@ package io.reprise.broker.model.vpn;
 
 import io.reprise.broker.model.publish.WorkUnit;
 
-/** A name that has one holder in the cluster; see {@link Coordination#tryLock}. Thread-safe. */
+/** A named lock that has at most one holder in the cluster; see {@link Coordination#tryLock}. Thread-safe. */
 public interface ClusterLock extends AutoCloseable {
     /** Receives events on a thread that must not block, possibly before the lock has been returned. */
     interface Holder {

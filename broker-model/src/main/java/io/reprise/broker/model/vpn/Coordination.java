@@ -4,7 +4,10 @@ import io.reprise.broker.model.error.ErrorCode;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
-/** What the adapters on the nodes of a cluster use to act as one broker. Thread-safe; calls that name a VPN wait for its owner. */
+/**
+ * Coordinates the adapters on the nodes of a cluster, so that they act as one broker. Thread-safe; calls that name a
+ * VPN wait for its owner.
+ */
 public interface Coordination {
     /**
      * Takes a lock, unless it is held. The VPN's owner keeps it in memory, so it ends with the ownership epoch and with this node's link.
@@ -19,7 +22,7 @@ public interface Coordination {
     /** Returns an executor for calls that wait for an owner. */
     Executor workers();
 
-    /** Whether a call that failed with this code can succeed once the VPN has a new owner. */
+    /** Returns whether a call that failed with this code can succeed once the VPN has a new owner. */
     static boolean isFailover(ErrorCode code) {
         return switch (code) {
             case VPN_STARTING, VPN_DOWN, STEPPED_DOWN, DATABASE_UNAVAILABLE, NOT_STORED, OUTCOME_UNKNOWN -> true;

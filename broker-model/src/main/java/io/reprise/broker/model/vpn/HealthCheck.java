@@ -3,11 +3,11 @@ package io.reprise.broker.model.vpn;
 import java.util.Set;
 
 /**
- * How one part fares.
+ * The health of one component.
  *
- * @param name stable, e.g. {@code adapter}, {@code database}, {@code committer.default}
- * @param up whether it works
- * @param detail for people; why not, if not
+ * @param name a stable name, e.g. {@code adapter}, {@code database}, {@code committer.default}
+ * @param up whether the component works
+ * @param detail a readable explanation, such as the cause of a failure
  * @param vpns the VPNs to which a failure is confined; empty if it concerns the whole server
  */
 public record HealthCheck(String name, boolean up, String detail, Set<String> vpns) {

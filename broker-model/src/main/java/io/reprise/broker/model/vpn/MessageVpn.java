@@ -25,36 +25,37 @@ import java.util.function.Predicate;
 import javax.transaction.xa.Xid;
 
 /**
- * One virtual broker [spec 1.1], as those who send and receive see it. Thread-safe. It is a resource manager of its own: a
- * branch belongs to one VPN [LOG.md L26].
+ * The interface of a VPN (a virtual broker) for producers and consumers. Thread-safe. Each VPN is a separate XA
+ * resource manager, so a branch belongs to one VPN [LOG.md L26].
  *
- * <p>Interrupts never break off a wait for durability; they are restored afterwards [LOG.md L29].
+ * <p>An interrupt never aborts a wait for durability; the interrupt status is restored afterwards [LOG.md L29].
  */
 public interface MessageVpn extends Settler {
     String name();
 
     /**
-     * The same VPN for one of its clients, who is known to administrators by a name from now on: what it publishes is counted as its own.
-     * What it binds and subscribes is counted under the names that go with that.
+     * Returns a view of this VPN whose publishes are counted under a client name in the statistics. Binds and
+     * subscriptions are counted under the names in their own requests.
      *
-     * @param clientName for people: a connection's client identifier, or who it is; two of one name are counted as one
+     * @param clientName the display name, such as a connection's client identifier or its user; clients with the same
+     *     name are counted together
      */
     default MessageVpn named(String clientName) {
         return this;
     }
 
     /**
-     * Commits the unit in the next log entry: all its messages are stored and all its deliveries acknowledged, or nothing is.
-     * Blocks until that is on disk, or known not to be. If a delivery has gone back to its endpoint, or was made in an earlier
-     * ownership epoch, the unit is rejected with {@code DELIVERY_LOST}. If a replay, purge or deletion removed its message, the
-     * acknowledgement is void: it succeeds without effect.
+     * Commits the unit atomically in the next log entry: either all its messages are stored and all its deliveries
+     * acknowledged, or none are. Blocks until the outcome is known. If a delivery has been requeued, or was made in an
+     * earlier ownership epoch, the unit is rejected with {@code DELIVERY_LOST}. If a replay, purge or deletion removed
+     * its message, the acknowledgement succeeds without effect.
      *
-     * @return stored, rejected (nothing happened; its deliveries are still in flight), or unknown after {@code publishTimeout}
-     *     or a lost database; never an exception for these
+     * @return stored; rejected, in which case nothing has changed and the deliveries are still in flight; or unknown
+     *     after {@code publishTimeout} or a lost database connection. These cases never throw
      */
     CommitOutcome commit(WorkUnit unit);
 
-    /** Like {@link #commit} without the wait. Order of calls by one thread is the order of commits. */
+    /** Like {@link #commit}, but does not wait. The units that one thread submits are committed in order. */
     @Override
     PendingOutcome submit(WorkUnit unit);
 
@@ -64,40 +65,45 @@ public interface MessageVpn extends Settler {
     }
 
     /**
-     * The attempt at a delivery failed, as {@link io.reprise.broker.model.delivery.DeliverySession#release} has it, for who wants to know
-     * when that is on disk. Doesn't wait; any thread.
+     * Records a failed attempt like {@link io.reprise.broker.model.delivery.DeliverySession#release}, and reports when
+     * it is stored. Does not block; any thread may call it.
      *
-     * @param delivery one of this VPN's endpoints, presented
-     * @return Stored once the count is on disk, with one message if it was the last attempt and the message died; Rejected if it could not
-     *     be stored: the message is offered again nevertheless. Stored at once if it is void, if nobody has seen the message, or if a
-     *     unit's outcome is open, which decides
+     * @param delivery a presented delivery from one of this VPN's endpoints
+     * @return {@code Stored} once the count is on disk, with one message if this was the last attempt and the message
+     *     was dead-lettered. {@code Rejected} if the count could not be stored; the message is redelivered anyway.
+     *     {@code Stored} immediately if the delivery is no longer valid, was never presented, or is acknowledged by a
+     *     unit whose outcome is pending
      */
     @Override
     PendingOutcome fail(Delivery delivery);
 
     /**
-     * No attempt at a delivery's message would succeed: it dies now, as after its last attempt [spec 4.3]. If there is nowhere to go with
-     * it this attempt failed. Otherwise as {@link #fail}.
+     * Dead-letters a delivery's message now, because no further attempt would succeed. If it cannot be dead-lettered,
+     * this counts as a failed attempt. Otherwise behaves like {@link #fail}.
      */
     @Override
     PendingOutcome reject(Delivery delivery);
 
     /**
-     * Prepares the unit as a branch: admission is made and room reserved, durably; after it returns {@code stored} a commit
-     * always succeeds [spec 1.5, LOG.md L26].
+     * Prepares the unit as an XA branch. It checks quotas and reserves space durably, so that the commit of a prepared
+     * branch always succeeds [LOG.md L26].
      *
-     * @return stored = prepared; rejected = a definite no, nothing is left of it; unknown
+     * @return stored if the branch is prepared; rejected if it definitely failed and left no trace; or unknown
      */
     CommitOutcome prepare(Xid xid, WorkUnit unit);
 
     /**
      * Commits a prepared branch.
      *
-     * @return stored; rejected with {@code XA_UNKNOWN_BRANCH} if there is none (also if it was already decided); unknown
+     * @return stored; rejected with {@code XA_UNKNOWN_BRANCH} if the branch does not exist or was already completed; or
+     *     unknown
      */
     CommitOutcome commitPrepared(Xid xid);
 
-    /** Rolls a prepared branch back: its messages are nowhere, its deliveries return counted. Outcomes as for commit. */
+    /**
+     * Rolls back a prepared branch. Its messages are discarded, and its deliveries are requeued and counted as
+     * attempts. The outcomes are those of {@link #commitPrepared}.
+     */
     CommitOutcome rollbackPrepared(Xid xid);
 
     /**
@@ -152,26 +158,27 @@ public interface MessageVpn extends Settler {
     Browse browse(EndpointKind kind, String endpointName, String selector);
 
     /**
-     * Says that who works with this may publish a message now; {@link #commit} and its like ask themselves, for a message whose unit
-     * another will commit it is asked before.
+     * Checks that this client may publish a message. {@link #commit} and similar methods check this themselves, so call
+     * it only for a message that will be committed in another client's unit.
      *
-     * @return the message as theirs: what the other's unit is to publish
+     * @return the message attributed to this client, which the other unit must publish
      * @throws io.reprise.broker.model.error.BrokerException {@code ACCESS_DENIED}
      */
     Message requirePublish(Message message);
 
     /**
-     * Whether who works with this may do something with an endpoint: its owner and who needs no permission may everything [spec 1.4].
+     * Checks that this client has a permission on an endpoint. The endpoint's owner, and clients that override
+     * permissions, have all of them.
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}, {@code ACCESS_DENIED}
      */
     void requirePermission(EndpointKind kind, String endpointName, Permission wanted);
 
     /**
-     * Compiles a message selector [JMS 3.1 §3.8], for who gets messages by other ways than a flow.
+     * Compiles a message selector [JMS 3.1 §3.8], for consumers that do not receive through a flow.
      *
-     * @param selector empty for all
-     * @return which messages it wants; any thread
+     * @param selector empty for all messages
+     * @return a thread-safe predicate
      * @throws io.reprise.broker.model.error.BrokerException {@code INVALID_SELECTOR}
      */
     Predicate<Message> selector(String selector);
@@ -184,6 +191,6 @@ public interface MessageVpn extends Settler {
     @Deprecated
     EndpointAdministration endpoints();
 
-    /** Its live side: direct messages, live subscribers, snapshots and history. */
+    /** Returns the operations on direct messages, live subscriptions, snapshots and history. */
     LiveSubjects live();
 }

@@ -33,11 +33,11 @@ public interface Replay {
     Optional<ReplayRange> startOnce(
             Caller caller, EndpointKind kind, String endpointName, String replayId, ReplayRequest request);
 
-    /** Whether the endpoint has accepted this replay id. */
+    /** Returns whether the endpoint has accepted this replay id. */
     @Forwarded(QUERY)
     boolean wasStarted(Caller caller, EndpointKind kind, String endpointName, String replayId);
 
-    /** Counts what {@link #start} would replay, under the same rules. */
+    /** Counts the messages that {@link #start} would replay, under the same rules. */
     @Forwarded(QUERY)
     ReplayPreview preview(Caller caller, EndpointKind kind, String endpointName, ReplayRequest request);
 

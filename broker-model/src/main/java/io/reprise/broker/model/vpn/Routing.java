@@ -17,7 +17,7 @@ public interface Routing {
     /** Returns the plain object through which the caller publishes and settles messages. It outlives the singleton. */
     MessageVpn connect(Caller caller);
 
-    /** Returns the durable queues and topic endpoints, limited to what the caller may do with them. */
+    /** Returns the operations on the durable queues and topic endpoints, restricted by the caller's permissions. */
     VpnEndpoints endpoints(Caller caller);
 
     /**

@@ -3,7 +3,7 @@ package io.reprise.broker.model.vpn;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 
-/** The name of a VPN: 1–32 characters, none of {@code * ? ' < > & ; /} (spec 1.1). A name exists only if it is valid. */
+/** The validated name of a VPN. It has 1–32 characters, and none of {@code * ? ' < > & ; /}. */
 public record VpnName(String text) {
     private static final int MAX_CHARACTERS = 32;
     private static final String FORBIDDEN = "*?'<>&;/\0";
@@ -17,7 +17,7 @@ public record VpnName(String text) {
     }
 
     /**
-     * A name.
+     * Validates a name.
      *
      * @throws BrokerException INVALID_PARAMETER
      */

@@ -1,4 +1,4 @@
-/** The seam: how the adapter, HTTP and an embedding program reach the engine. */
+/** The SPI through which the adapter, the HTTP API and embedding programs reach the engine. */
 @NullMarked
 package io.reprise.broker.model.vpn;
 

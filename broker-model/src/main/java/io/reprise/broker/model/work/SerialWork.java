@@ -4,16 +4,16 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Work that is done by one thread at a time, whoever asks for it, on an executor's threads and not on the asker's. Asked for while it
- * runs, it runs once more. Thread-safe.
+ * Runs a task on an executor whenever it is signalled, never concurrently with itself. Signals that arrive while it is
+ * scheduled or running cause one more run. Thread-safe.
  */
 public final class SerialWork {
     private enum State {
-        /** Nobody has asked. */
+        /** No run is pending. */
         IDLE,
-        /** It waits for a thread, or runs. */
+        /** The task is scheduled or running. */
         BUSY,
-        /** It runs, and runs once more. */
+        /** The task is scheduled or running, and must run once more afterwards. */
         BUSY_AGAIN
     }
 
@@ -23,10 +23,11 @@ public final class SerialWork {
     private State state = State.IDLE;
 
     /**
-     * Work to do.
+     * Creates an idle instance.
      *
-     * @param step runs again at the next signal even if it throws
-     * @param refused called by the asker if the executor takes nothing any more: the server is stopping
+     * @param step the task; it runs again at the next signal even if it throws
+     * @param refused called on the submitting thread if the executor rejects the task, which happens when the server is
+     *     stopping
      */
     public SerialWork(Executor executor, Runnable step, Runnable refused) {
         this.executor = executor;
@@ -34,19 +35,19 @@ public final class SerialWork {
         this.refused = refused;
     }
 
-    /** For work that needs no action when the executor has stopped. */
+    /** Creates an instance that needs no action when the executor has stopped. */
     public SerialWork(Executor executor, Runnable step) {
         this(executor, step, () -> {});
     }
 
-    /** Asks for it. Returns at once. */
+    /** Requests a run, and returns immediately. */
     public void signal() {
         if (begin()) {
             handOver();
         }
     }
 
-    /** Runs it on the calling thread; if it is already scheduled or running, acts like {@link #signal}. */
+    /** Runs the task on the calling thread. If it is already scheduled or running, acts like {@link #signal}. */
     public void runHere() {
         if (begin()) {
             run();
@@ -77,7 +78,7 @@ public final class SerialWork {
         handOver();
     }
 
-    /** Again by the executor: others get their turn. */
+    /** Submits one run. Repeated runs also go through the executor, so that other tasks get a turn. */
     private void handOver() {
         try {
             executor.execute(this::run);

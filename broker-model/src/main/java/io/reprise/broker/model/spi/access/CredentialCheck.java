@@ -3,15 +3,14 @@ package io.reprise.broker.model.spi.access;
 import io.reprise.broker.model.access.ClientIdentity;
 import java.util.Optional;
 
-/** Whether a password is that of a user of the server's security domain. Any thread; may block for the realm. */
+/** Verifies a password against the server's security domain. Thread-safe; may block on the security realm. */
 @FunctionalInterface
 public interface CredentialCheck {
     /**
-     * The identity of who gives the right password and may be a client; empty for everybody else.
+     * Returns the client's identity, or empty if the credentials are wrong or the user is not allowed to be a client.
      *
-     * @param username as given
-     * @param password as given
-     * @throws io.reprise.broker.model.error.BrokerException {@code VPN_STARTING} if that can't be found out now
+     * @throws io.reprise.broker.model.error.BrokerException {@code VPN_STARTING} if the credentials cannot be checked
+     *     at the moment
      */
     Optional<ClientIdentity> check(String username, String password);
 }

@@ -6,24 +6,25 @@ import io.reprise.broker.model.error.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where those who come with a user name and a password are told from those who may not, shared by what works with one broker ({@link
- * io.reprise.broker.model.vpn.Broker#shared}). The part of the application that belongs to a security domain brings the check.
- * Thread-safe.
+ * Authenticates clients by username and password. There is one instance per broker ({@link
+ * io.reprise.broker.model.vpn.Broker#shared}). The web module, which belongs to a security domain, supplies the {@link
+ * CredentialCheck}. Thread-safe.
  */
 public final class Credentials {
     private volatile @Nullable CredentialCheck check;
 
-    /** From now on this is asked. */
+    /** Sets the check that later logins use. */
     public void checkedBy(CredentialCheck newCheck) {
         check = newCheck;
     }
 
     /**
-     * Who that is.
+     * Authenticates a client and returns its identity.
      *
-     * @param username null or empty for who gives none
-     * @throws BrokerException {@code VPN_STARTING} while the server's security domain is not there yet or can't be asked, {@code
-     *     UNAUTHORIZED} if the password is wrong or the user may not be a client: asking again with the same would lock the user out
+     * @param username null or empty for a client without credentials
+     * @throws BrokerException {@code VPN_STARTING} while the server's security domain is unavailable; {@code
+     *     UNAUTHORIZED} if the password is wrong or the user is not allowed to be a client. Do not retry the latter,
+     *     because that would lock the user out
      */
     public ClientIdentity login(@Nullable String username, @Nullable String password) {
         if (username == null || username.isEmpty()) {

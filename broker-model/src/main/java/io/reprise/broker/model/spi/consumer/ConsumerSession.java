@@ -40,8 +40,8 @@ public interface ConsumerSession extends AutoCloseable {
     boolean present(Delivery taken);
 
     /**
-     * Like {@link #present}, for the first message of a transaction that {@link #extendBatch} may add to. A message that has failed
-     * before or is {@linkplain Delivery#doubted doubted} stays alone.
+     * Like {@link #present}, for the first message of a transaction that {@link #extendBatch} may add to. A message
+     * that has failed before or is {@linkplain Delivery#doubted doubted} is never batched with others.
      */
     boolean beginBatch(Delivery taken);
 

@@ -27,7 +27,10 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
     /** After this many deliveries with credit to spare, other tasks of the executor get a turn. */
     private static final int BATCH_MESSAGES = 256;
 
-    /** A client that does not wait also drains or is overdue, and should still find its message in a moderate backlog. */
+    /**
+     * The minimum time for a selector's search. A non-blocking receive also drains or is overdue, and should still find
+     * its message in a moderate backlog.
+     */
     private static final long MIN_SEARCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final Executor RETRY_TIMER = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);

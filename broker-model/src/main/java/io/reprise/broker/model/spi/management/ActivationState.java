@@ -3,22 +3,28 @@ package io.reprise.broker.model.spi.management;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** What an activation of a message-driven bean is doing; see docs/state-machine.md. */
+/** The state of a message-driven bean's activation; see docs/state-machine.md. */
 public enum ActivationState {
-    /** Waits for its endpoint, and looks for it again and again; also one that was resumed, until its last deliveries are back. */
+    /**
+     * Retrying to bind to its endpoint. A resumed activation also stays here until its earlier deliveries have
+     * finished.
+     */
     WAITING,
-    /** Bound: its sessions receive. */
+    /** Bound, and its sessions receive messages. */
     RUNNING,
-    /** Takes nothing: after failures, or by an administrator. It is not bound, so that another consumer may take over. */
+    /** Paused after failures or by an administrator. It is unbound, so that another consumer can take over. */
     PAUSED,
-    /** Looks for its endpoint no more: {@code setupAttempts} is used up, its replay was refused, or its settings are invalid. */
+    /**
+     * No longer trying to bind, because {@code setupAttempts} is exhausted, its replay was rejected or its settings are
+     * invalid.
+     */
     GIVEN_UP,
     /** Deactivated. */
     STOPPED,
     /** Bound, but receives nothing; usually another consumer is the active one on an exclusive endpoint. */
     STANDBY;
 
-    /** Where it may go from here. */
+    /** Returns the states that may follow this one. */
     public Set<ActivationState> next() {
         return switch (this) {
             case WAITING -> EnumSet.of(RUNNING, PAUSED, GIVEN_UP, STOPPED);

@@ -4,19 +4,19 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import java.time.Instant;
 
 /**
- * An activation of a message-driven bean at one moment. Counters count since it was activated.
+ * The current status of a message-driven bean's activation. The counters start at activation.
  *
- * @param name the bean's class and a number, e.g. {@code shop.OrderBean#3}; another one after each activation
- * @param vpnName where it consumes
- * @param kind of the endpoint
+ * @param name the bean's class and a number that changes with each activation, e.g. {@code shop.OrderBean#3}
+ * @param vpnName the endpoint's VPN
+ * @param kind the endpoint's kind
  * @param endpointName the endpoint's name
- * @param maxSessions how many sessions it has while it runs
- * @param openSessions how many have not ended: while it is paused, those whose delivery is not back yet
- * @param state what it is doing
- * @param reason why, for people; empty while it runs
- * @param since when it got into that state
- * @param deliveredMsgs deliveries that succeeded
- * @param failedMsgs deliveries that failed and were counted
+ * @param maxSessions the number of sessions while running
+ * @param openSessions the sessions that have not ended; while paused, those with a delivery still in progress
+ * @param state the current state
+ * @param reason explains the state; empty while running
+ * @param since when the state was entered
+ * @param deliveredMsgs successful deliveries
+ * @param failedMsgs failed deliveries that counted as attempts
  */
 public record ActivationView(
         String name,

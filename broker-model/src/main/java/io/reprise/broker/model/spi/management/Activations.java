@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The activations of message-driven beans on this server, of all its adapters, for administrators. They are no part of a VPN's durable
- * state. One for each broker: {@code broker.shared(Activations.class, Activations::new)}. Thread-safe; no lock is held while an
- * activation is asked.
+ * The registry through which administrators manage the message-driven bean activations of all adapters on this server.
+ * It is not part of a VPN's durable state. There is one per broker: {@code broker.shared(Activations.class,
+ * Activations::new)}. Thread-safe; it holds no lock while calling an activation.
  */
 public final class Activations {
     private final ConcurrentSkipListMap<String, ManagedActivation> listed = new ConcurrentSkipListMap<>();
 
     /**
-     * Lists one from now on.
+     * Registers an activation.
      *
-     * @param name for people
-     * @return the name it is listed by: that one, or that one and a number where two adapters gave the same
+     * @param name the preferred display name
+     * @return the registered name, which has a numeric suffix if another adapter already uses the preferred one
      */
     public String enter(String name, ManagedActivation activation) {
         String unique = name;
@@ -27,12 +27,12 @@ public final class Activations {
         return unique;
     }
 
-    /** It is deactivated. */
+    /** Removes an activation that has been deactivated. */
     public void leave(String listedAs) {
         listed.remove(listedAs);
     }
 
-    /** All of them, in the order of their names. */
+    /** Returns all activations, sorted by name. */
     public List<ActivationView> list() {
         return listed.entrySet().stream()
                 .map(entry -> entry.getValue().view(entry.getKey()))
@@ -45,8 +45,8 @@ public final class Activations {
     }
 
     /**
-     * Takes no message until it is resumed. Running deliveries go on, what was merely buffered goes back uncounted, a standby takes
-     * over.
+     * Pauses an activation until it is resumed. Deliveries in progress continue, prefetched messages are requeued
+     * uncounted, and a standby consumer takes over.
      *
      * @throws BrokerException {@code NOT_FOUND}
      */
@@ -57,7 +57,7 @@ public final class Activations {
     }
 
     /**
-     * Ends a pause, whoever began it.
+     * Resumes an activation, regardless of why it was paused.
      *
      * @throws BrokerException {@code NOT_FOUND}
      */

@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The alarms of a broker: those that hold, and the last ones that ended. Each change is one line of the log. One for each broker:
- * {@code broker.shared(Alarms.class, Alarms::new)}. Guarded by its monitor; of this server's memory only.
+ * Tracks a broker's active and recently cleared alarms, and logs each change. There is one per broker: {@code
+ * broker.shared(Alarms.class, Alarms::new)}. The state is kept only in this server's memory, and is guarded by this
+ * object's monitor.
  */
 public final class Alarms {
     private static final System.Logger LOG = SafeLogger.of(Alarms.class);
@@ -25,7 +26,7 @@ public final class Alarms {
 
     private record Key(AlarmCode code, String vpn, String subject) {}
 
-    /** It holds; one that holds already only changes its detail. */
+    /** Raises an alarm. If it is already active, only its detail changes. */
     public synchronized void raise(AlarmCode code, String vpn, String subject, String detail, Instant now) {
         Key key = new Key(code, vpn, subject);
         AlarmView before = holding.get(key);
@@ -36,7 +37,7 @@ public final class Alarms {
         }
     }
 
-    /** It holds no more; without effect if it did not. */
+    /** Clears an alarm, if it is active. */
     public synchronized void clear(AlarmCode code, String vpn, String subject, Instant now) {
         AlarmView before = holding.remove(new Key(code, vpn, subject));
         if (before == null) {
@@ -50,9 +51,9 @@ public final class Alarms {
     }
 
     /**
-     * All that hold of one kind in a VPN, at once.
+     * Replaces a VPN's active alarms of one code: raises the given ones and clears the others.
      *
-     * @param details by subject
+     * @param details the detail text for each affected subject
      */
     public synchronized void set(AlarmCode code, String vpn, Map<String, String> details, Instant now) {
         for (Key key : List.copyOf(holding.keySet())) {
@@ -63,19 +64,18 @@ public final class Alarms {
         details.forEach((subject, detail) -> raise(code, vpn, subject, detail, now));
     }
 
-    /** Whether it holds. */
     public synchronized boolean holds(AlarmCode code, String vpn, String subject) {
         return holding.containsKey(new Key(code, vpn, subject));
     }
 
-    /** Those of a VPN that ended, the oldest first, then those that hold. */
+    /** Returns a VPN's cleared alarms, oldest first, followed by its active ones. */
     public synchronized List<AlarmView> list(String vpn) {
         List<AlarmView> all = new ArrayList<>(ended);
         all.addAll(holding.values());
         return all.stream().filter(alarm -> alarm.vpnName().equals(vpn)).toList();
     }
 
-    /** How many of one kind hold in a VPN. */
+    /** Returns the number of a VPN's active alarms with the given code. */
     public synchronized long holding(AlarmCode code, String vpn) {
         return holding.keySet().stream()
                 .filter(key -> key.code() == code && key.vpn().equals(vpn))

@@ -2,7 +2,10 @@ package io.reprise.broker.model.spi.management;
 
 import java.util.Locale;
 
-/** Every event: a log line with a name that never changes, and a counter (spec 5.6). {@code docs/events.md} comes from here. */
+/**
+ * The events that the broker logs and counts. Their names never change. {@code docs/events.md} is generated from this
+ * enum.
+ */
 public enum EventCode {
     MESSAGE_DEAD_LETTERED("Messages were moved to a dead message queue. Logged once per commit."),
     MESSAGE_RETRIED("Dead messages were returned to their source endpoints. Logged once per commit."),
@@ -24,12 +27,12 @@ public enum EventCode {
         this.text = text;
     }
 
-    /** Its name in log lines and metrics. */
+    /** Returns the event's name in log lines and metrics. */
     public String slug() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** One sentence for people. */
+    /** Returns a short description. */
     public String text() {
         return text;
     }

@@ -1,13 +1,18 @@
 package io.reprise.broker.model.spi.management;
 
-/** One activation, as its adapter lets it be managed. Thread-safe; no call waits for a delivery. */
+/**
+ * The management interface that the adapter implements for each activation. Thread-safe; no call waits for a delivery.
+ */
 public interface ManagedActivation {
-    /** How it fares, under the name it is listed by. */
+    /** Returns the activation's current status, labelled with its registered name. */
     ActivationView view(String listedAs);
 
-    /** Takes no message until it is resumed; running deliveries go on. One that is paused already stays so until then. */
+    /**
+     * Stops taking messages until {@link #resume} is called. Deliveries in progress continue. An activation that is
+     * already paused no longer resumes automatically.
+     */
     void pause();
 
-    /** Ends a pause, or looks again for an endpoint that was given up; else without effect. */
+    /** Ends a pause, or retries binding if the activation had given up. Otherwise has no effect. */
     void resume();
 }

@@ -9,26 +9,26 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The figures of every REST delivery point of this server and of its parts. One for each broker: {@code broker.shared(PushBoard.class,
- * PushBoard::new)}. Thread-safe; of this server's memory only.
+ * Holds the counters of this server's REST delivery points, and of their consumers and queue bindings, in memory. There
+ * is one per broker, obtained from {@code Broker.shared}. Thread-safe.
  */
 public final class PushBoard {
     private final Map<Key, PushFigures> figures = new ConcurrentHashMap<>();
 
     private record Key(String vpn, ObjectName name) {}
 
-    /** Those of an object, all zero at first. */
+    /** Returns an object's counters, creating them on first use. */
     public PushFigures of(String vpn, ObjectName name) {
         return figures.computeIfAbsent(new Key(vpn, name), none -> new PushFigures());
     }
 
-    /** What an object's figures are now. */
+    /** Returns a snapshot of an object's counters. */
     public PushStatistics now(String vpn, ObjectName name) {
         PushFigures found = figures.get(new Key(vpn, name));
         return (found == null ? new PushFigures() : found).now();
     }
 
-    /** The figures of a VPN's delivery points, each with all that it does. */
+    /** Returns the totals of each of a VPN's delivery points. */
     public List<PushStatistics> ofPoints(String vpn) {
         return figures.entrySet().stream()
                 .filter(entry -> entry.getKey().vpn().equals(vpn)
@@ -37,7 +37,7 @@ public final class PushBoard {
                 .toList();
     }
 
-    /** Forgets what a VPN does not have any more. */
+    /** Removes the counters of the VPN's objects that are not in {@code names}. */
     public void retain(String vpn, Collection<ObjectName> names) {
         figures.keySet().removeIf(key -> key.vpn().equals(vpn) && !names.contains(key.name()));
     }

@@ -3,7 +3,7 @@ package io.reprise.broker.model.spi.management;
 import io.reprise.broker.model.management.PushStatistics;
 import java.time.Instant;
 
-/** Counts for one object what {@link PushStatistics} tells. Guarded by its monitor. */
+/** The mutable counters behind one object's {@link PushStatistics}. Guarded by this object's monitor. */
 public final class PushFigures {
     private boolean up;
     private String lastFailureReason = "";
@@ -15,35 +15,34 @@ public final class PushFigures {
     private long unreached;
     private long refused;
 
-    /** It works. */
     public synchronized void up() {
         up = true;
     }
 
-    /** It was taken out of use, by an administrator or with the broker. */
+    /** Marks the object as down without a failure, because it was disabled or the broker is stopping. */
     public synchronized void off() {
         up = false;
     }
 
-    /** It does not work. */
+    /** Marks the object as down because of a failure. */
     public synchronized void down(String reason, Instant now) {
         up = false;
         remember(reason, now);
     }
 
-    /** A message is taken, to be posted. */
+    /** Counts a message that was taken from the queue for posting. */
     public synchronized void taken() {
         inFlight++;
     }
 
-    /** A message was posted and acknowledged. */
+    /** Counts a message that was posted and acknowledged. */
     public synchronized void acked() {
         inFlight--;
         posted++;
         acked++;
     }
 
-    /** A message was posted and not taken. */
+    /** Counts a message that was posted but not accepted by the target. */
     public synchronized void failed(String reason, Instant now) {
         inFlight--;
         posted++;
@@ -51,13 +50,13 @@ public final class PushFigures {
         remember(reason, now);
     }
 
-    /** A message was not posted. */
+    /** Counts a message that was requeued because the target was unreachable or throttling. */
     public synchronized void unreached() {
         inFlight--;
         unreached++;
     }
 
-    /** The target is not allowed. */
+    /** Counts an attempt that was skipped because the target is not on the allow list. */
     public synchronized void refused() {
         refused++;
     }

@@ -3,14 +3,14 @@ package io.reprise.broker.model.spi.memory;
 import java.util.concurrent.Executor;
 
 /**
- * What one buffer holds of the {@link MemoryBudget}, and for how long its client has made no progress. Thread-safe. Methods may be
- * called under the holder's lock unless they say otherwise.
+ * Tracks one buffer's share of the {@link MemoryBudget}, and how long its client has made no progress. Thread-safe.
+ * Methods may be called under the holder's lock unless they say otherwise.
  */
 public final class MemoryAccount implements AutoCloseable {
-    /** A client makes progress when it takes this much, or all that it has. */
+    /** A client makes progress when it consumes this many bytes, or empties its buffer. */
     public static final long PROGRESS_BYTES = 64 * 1024;
 
-    /** A delay that a busy broker may have caused counts this much less. */
+    /** A delay that a busy broker may have caused is divided by this factor. */
     private static final int DOUBT_FACTOR = 50;
 
     private final MemoryBudget budget;
@@ -38,13 +38,13 @@ public final class MemoryAccount implements AutoCloseable {
         }
     }
 
-    /** Gives back bytes that the client has taken; at most what the account holds. */
+    /** Releases bytes that the client has consumed, up to the amount charged to this account. */
     public synchronized void release(long bytes) {
         set(Math.max(0, ownBytes - bytes));
         progressed(bytes);
     }
 
-    /** Sets the charge, apart from shared objects. A lower one does not count as progress. */
+    /** Sets the charge, excluding shared objects. Lowering it does not count as progress. */
     public synchronized void set(long bytes) {
         if (bytes > ownBytes) {
             add(bytes - ownBytes);
@@ -54,7 +54,7 @@ public final class MemoryAccount implements AutoCloseable {
         }
     }
 
-    /** Holds a shared object until {@link #drop}, which is due even after {@link #close}. */
+    /** Holds a shared object until {@link #drop}, which must be called even after {@link #close}. */
     public synchronized void hold(SharedBytes shared) {
         fallBehind();
         sharedBytes += shared.bytes();
@@ -63,7 +63,9 @@ public final class MemoryAccount implements AutoCloseable {
         }
     }
 
-    /** @param taken whether the client has taken the object, rather than lost it */
+    /**
+     * @param taken whether the client consumed the object; false if it was discarded
+     */
     public synchronized void drop(SharedBytes shared, boolean taken) {
         sharedBytes -= shared.bytes();
         if (shared.release()) {
@@ -74,7 +76,7 @@ public final class MemoryAccount implements AutoCloseable {
         }
     }
 
-    /** Notes that the client has taken bytes, whether or not they are still held. */
+    /** Records that the client has consumed bytes, whether or not they are still charged. */
     public synchronized void progressed(long bytes) {
         takenBytes += bytes;
         if (takenBytes >= PROGRESS_BYTES || heldBytes() == 0) {
@@ -93,7 +95,7 @@ public final class MemoryAccount implements AutoCloseable {
         }
     }
 
-    /** Includes shared objects in full. */
+    /** Returns the bytes charged, counting shared objects in full. */
     public synchronized long heldBytes() {
         return ownBytes + sharedBytes;
     }
@@ -106,15 +108,15 @@ public final class MemoryAccount implements AutoCloseable {
         return Math.max(1, holder.isClientAtFault() ? nanos : nanos / DOUBT_FACTOR);
     }
 
-    /** The bytes held, times the time without progress. The slowest client has the highest value. */
+    /** Returns the bytes held multiplied by the time without progress. The slowest client has the highest value. */
     public synchronized double slowness() {
         return (double) heldBytes() * behindNanos();
     }
 
     /**
-     * Whether the holder may fetch or encode another message now.
+     * Returns whether the holder may fetch or encode another message now.
      *
-     * @param retry runs later after a false, once however often it was passed; must not block
+     * @param retry runs later if the result is false, only once even if it was passed repeatedly; must not block
      */
     public boolean hasRoom(Runnable retry) {
         return budget.gate(use).admit(this, retry);
@@ -134,7 +136,7 @@ public final class MemoryAccount implements AutoCloseable {
         };
     }
 
-    /** Sheds if the budget is exceeded. The caller must hold no lock, because any holder may be called. */
+    /** Frees memory if the budget is exceeded. The caller must hold no lock, because any holder may be called. */
     public void relieve() {
         budget.relieve();
     }
@@ -144,7 +146,7 @@ public final class MemoryAccount implements AutoCloseable {
         budget.shrinkCaches();
     }
 
-    /** Sheds this holder, and counts that. The caller must hold no lock. */
+    /** Makes this holder free its memory, and counts the event. The caller must hold no lock. */
     public void shed(String reason) {
         if (use == MemoryUse.CACHE) {
             holder.shed(reason);
@@ -166,7 +168,7 @@ public final class MemoryAccount implements AutoCloseable {
         return closed;
     }
 
-    /** Gives everything back except shared objects. Later charges are ignored. */
+    /** Releases all charges except shared objects. Later charges are ignored. */
     @Override
     public void close() {
         markClosed();

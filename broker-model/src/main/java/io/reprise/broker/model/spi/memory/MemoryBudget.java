@@ -31,7 +31,7 @@ public final class MemoryBudget {
     private static final String REASON = "too slow while " + SETTING + " is used up";
     private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** Stalled readers come first, so that a publisher's long transaction outlasts them. */
+    /** Stalled readers are shed first, so that a publisher's long transaction is not aborted because of them. */
     private static final Comparator<Candidate> SLOWEST_FIRST = Comparator.comparing(Candidate::stalledReader)
             .thenComparingDouble(Candidate::slowness)
             .reversed();
@@ -127,22 +127,22 @@ public final class MemoryBudget {
         return total;
     }
 
-    /** Whether queued work holds half of the budget. Its producers should then wait. */
+    /** Returns whether queued work holds half of the budget. Its producers should then wait. */
     public boolean isQueueShareUsed() {
         return usedBytes(MemoryUse.QUEUED) > limitBytes() / 2;
     }
 
-    /** Direct messages that were dropped for lack of memory, counted once per subscriber. */
+    /** Returns the number of direct messages dropped for lack of memory, counted once per subscriber. */
     public long shedMessages() {
         return shedMessages.sum();
     }
 
-    /** Subscriptions, connections and consumers that were ended for lack of memory. */
+    /** Returns the number of subscriptions, connections and consumers ended for lack of memory. */
     public long shedClients(MemoryUse use) {
         return shedClients.get(use.ordinal());
     }
 
-    /** Sheds if the budget is exceeded. The caller must hold no lock, because any holder may be called. */
+    /** Frees memory if the budget is exceeded. The caller must hold no lock, because any holder may be called. */
     public void relieve() {
         if (usedBytes() > limitBytes() && shedding.compareAndSet(false, true)) {
             try {
@@ -175,7 +175,10 @@ public final class MemoryBudget {
         return limitBytes() / 8 * 7;
     }
 
-    /** Clients are not shed for the excess of caches, and keep five eighths of the budget however much work is queued. */
+    /**
+     * Clients are not shed because caches are over their share. They keep five eighths of the budget, however much work
+     * is queued.
+     */
     private void shedClients() {
         long otherBytes = Math.min(usedBytes(MemoryUse.CACHE), cacheShareBytes()) + usedBytes(MemoryUse.QUEUED);
         long allowedBytes = Math.max(limitBytes() - otherBytes, limitBytes() / 8 * 5);

@@ -2,12 +2,15 @@ package io.reprise.broker.model.spi.memory;
 
 /** The owner of a {@link MemoryAccount}. Any thread calls it, and it must not block. */
 public interface MemoryHolder {
-    /** Drops the messages that may be lost, and returns their number. */
+    /** Drops the buffered best-effort messages, and returns their number. */
     int dropDirect();
 
-    /** Whether the client is known to be the cause of the delay. If the broker may be, the time counts much less. Takes no lock. */
+    /**
+     * Returns whether the client is known to cause the delay. A delay that the broker may have caused has much less
+     * weight. Takes no lock.
+     */
     boolean isClientAtFault();
 
-    /** Gives memory back. A client is disconnected and its account closed. A cache drops about half of its content. */
+    /** Frees memory. A client is disconnected and its account closed. A cache drops about half of its content. */
     void shed(String reason);
 }

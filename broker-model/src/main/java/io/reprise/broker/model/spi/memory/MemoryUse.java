@@ -3,7 +3,7 @@ package io.reprise.broker.model.spi.memory;
 import java.time.Duration;
 import java.util.Locale;
 
-/** What a buffer holds. This decides what happens to it when the budget is used up; see docs/memory.md. */
+/** The purpose of a buffer, which determines how it is treated when the budget is exhausted; see docs/memory.md. */
 public enum MemoryUse {
     /** Messages that wait for live subscribers. */
     LIVE(Duration.ofMillis(100)),
@@ -24,7 +24,7 @@ public enum MemoryUse {
         this.stallNanos = stall.toNanos();
     }
 
-    /** How long a client may make no progress before it counts as stalled. */
+    /** Returns how long a client may make no progress before it counts as stalled. */
     long stallNanos() {
         return stallNanos;
     }
@@ -33,7 +33,7 @@ public enum MemoryUse {
         return this != CACHE && this != QUEUED;
     }
 
-    /** Its label in metrics. */
+    /** Returns the label used in metrics. */
     public String slug() {
         return name().toLowerCase(Locale.ROOT);
     }

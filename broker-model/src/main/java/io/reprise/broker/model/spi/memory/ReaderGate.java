@@ -7,16 +7,23 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
- * Makes the readers of one use wait while they hold half of the budget together. Waiting is enough as long as they make progress.
- * Otherwise the stalled ones are shed, so that the others can continue. Thread-safe.
+ * Applies back pressure to the readers of one {@link MemoryUse} while together they hold half of the budget. Waiting is
+ * enough as long as they make progress. Otherwise the stalled ones are shed, so that the others can continue.
+ * Thread-safe.
  */
 final class ReaderGate {
     private static final System.Logger LOG = SafeLogger.of(ReaderGate.class);
 
-    /** A reader that holds less may use the last quarter of the share, and others are shed for it. */
+    /**
+     * A reader that holds less than this may use the last quarter of the share, and others are shed to make room for
+     * it.
+     */
     private static final long MODEST_BYTES = 1 << 20;
 
-    /** A reader that has been stalled for this many stall times is shed without waiting for others to make room. */
+    /**
+     * A reader that has been stalled for this multiple of the stall threshold is shed without waiting for others to
+     * make room.
+     */
     private static final int LONG_STALL = 10;
 
     private final MemoryBudget budget;
@@ -80,7 +87,7 @@ final class ReaderGate {
         }
     }
 
-    /** Returns how long a reader must have been stalled to be shed now; 0 if none is to be. */
+    /** Returns how long a reader must have been stalled to be shed now; 0 if no reader should be shed. */
     private synchronized long stallToShed() {
         if (budget.usedBytes(use) < shareBytes() || waiters.stream().noneMatch(each -> isModest(each.account()))) {
             fullSinceNanos = budget.nanoTime();

@@ -2,7 +2,10 @@ package io.reprise.broker.model.spi.memory;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** An object that many accounts of one use may hold. The budget is charged once, for as long as any of them does. Thread-safe. */
+/**
+ * An object that several accounts of one {@link MemoryUse} may hold. The budget is charged for it once, for as long as
+ * any account holds it. Thread-safe.
+ */
 public final class SharedBytes {
     private final long bytes;
     private final AtomicInteger holders = new AtomicInteger();

@@ -19,7 +19,7 @@ public enum CloseReason {
     SHUTDOWN,
     INTERNAL_ERROR;
 
-    /** The name in logs and metrics. */
+    /** Returns the name used in logs and metrics. */
     public String slug() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

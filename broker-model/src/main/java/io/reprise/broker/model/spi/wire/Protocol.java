@@ -7,7 +7,7 @@ public enum Protocol {
     AMQP,
     MQTT;
 
-    /** The name in settings, metrics and URIs. */
+    /** Returns the name used in settings, metrics and URIs. */
     public String slug() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -2,7 +2,7 @@ package io.reprise.broker.model.spi.wire;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** What the broker has received and sent on one connection, or on all connections of a protocol. Thread-safe. */
+/** Counts the traffic received and sent on one connection, or on all connections of a protocol. Thread-safe. */
 public record Traffic(
         LongAdder receivedMessages, LongAdder sentMessages, LongAdder receivedBytes, LongAdder sentBytes) {
     public Traffic() {

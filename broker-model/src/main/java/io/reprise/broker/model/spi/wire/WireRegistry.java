@@ -30,7 +30,7 @@ public final class WireRegistry {
         return List.copyOf(listeners);
     }
 
-    /** Lists a connection, with the non-blocking action by which an administrator closes it. */
+    /** Registers a connection, with the non-blocking action by which an administrator closes it. */
     public void connectionOpened(ConnectionView connection, Runnable disconnect) {
         connections.put(connection.id(), new Registered(connection, disconnect));
     }
@@ -41,7 +41,7 @@ public final class WireRegistry {
         connections.remove(id);
     }
 
-    /** The connections of all VPNs, oldest first. */
+    /** Returns the connections of all VPNs, oldest first. */
     public Stream<ConnectionView> connections() {
         return connections.values().stream().map(Registered::view);
     }

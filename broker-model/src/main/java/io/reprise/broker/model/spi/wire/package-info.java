@@ -1,4 +1,4 @@
-/** What management and metrics see of the AMQP and MQTT listeners. */
+/** The state of the AMQP and MQTT listeners, for management and metrics. */
 @NullMarked
 package io.reprise.broker.model.spi.wire;
 
