@@ -11,9 +11,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What one client has done since it was first seen. Any thread, the committer and under locks too: never blocks. */
+/**
+ * Counts the activity of one client since it was first seen. Thread-safe. It never blocks, so the committer and code
+ * that holds a lock may call it.
+ */
 public final class ClientTally {
-    /** Of who gives no name: shown to nobody. */
+    /** The counters of all clients without a name. They are never displayed. */
     public static final ClientTally NOBODY = new ClientTally("", InstantSource.system());
 
     private final String name;
@@ -43,7 +46,7 @@ public final class ClientTally {
         this.lastMillis = new AtomicLong(since.toEpochMilli());
     }
 
-    /** Who it says it is; empty if it has not. */
+    /** Sets the username that the client reports. An empty name is ignored. */
     void username(String given) {
         if (!given.isEmpty()) {
             username = given;
@@ -54,12 +57,11 @@ public final class ClientTally {
         return username;
     }
 
-    // ---- it publishes ----
 
     /**
-     * Messages are stored, or admitted where that is enough.
+     * Counts messages that were stored, or only admitted if their publisher does not wait for storage.
      *
-     * @param again how many were sent again, and dropped
+     * @param duplicateCount the number of messages that were dropped as duplicates
      */
     public void stored(int messages, int again) {
         published.add(messages);
@@ -74,23 +76,21 @@ public final class ClientTally {
         isActive();
     }
 
-    /** A direct message was published. */
     public void direct() {
         direct.increment();
         isActive();
     }
 
-    /** Direct ones were stored for endpoints. */
+    /** Counts direct messages that were stored for endpoints. */
     public void promoted(int messages) {
         promoted.add(messages);
     }
 
-    /** A direct one that they attract was left out. */
+    /** Counts a direct message that matched an endpoint but was not stored. */
     public void promotionDiscarded() {
         promotionDiscards.increment();
     }
 
-    // ---- it consumes ----
 
     public void bound() {
         flows.incrementAndGet();
@@ -113,7 +113,6 @@ public final class ClientTally {
         acknowledged.increment();
     }
 
-    // ---- it subscribes live ----
 
     public void subscribed() {
         subscriptions.incrementAndGet();
@@ -125,7 +124,7 @@ public final class ClientTally {
         isActive();
     }
 
-    /** A message was handed to it live; one that was published guaranteed comes to it demoted. */
+    /** Counts a message delivered to a live subscription. A guaranteed message also counts as demoted. */
     public void handed(boolean guaranteed) {
         live.increment();
         if (guaranteed) {
@@ -133,7 +132,7 @@ public final class ClientTally {
         }
     }
 
-    /** Direct messages were lost in its own buffer. */
+    /** Counts direct messages that were discarded from the client's own buffer. */
     public void directDiscarded(long messages) {
         directDiscards.add(messages);
     }
@@ -142,12 +141,12 @@ public final class ClientTally {
         lastMillis.lazySet(clock.millis());
     }
 
-    /** Whether nothing of it is there now. */
+    /** Returns whether the client has no flows and no live subscriptions. */
     boolean isIdle() {
         return flows.get() == 0 && subscriptions.get() == 0;
     }
 
-    /** When it last came, went or published, milliseconds of the epoch. */
+    /** Returns when the client last published, bound, unbound, subscribed or unsubscribed, in epoch milliseconds. */
     long lastMillis() {
         return lastMillis.get();
     }

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The clients of a VPN that are here, or were lately: of this server's memory only. At most {@link #MOST} are known, but for those that
- * are bound or subscribed: for one more the one that has been idle longest is forgotten, and counted anew should it come again.
- * Thread-safe.
+ * The current and recent clients of a VPN, kept only in this server's memory. Beyond {@link #MAX_CLIENTS}, each new
+ * client evicts the one that has been idle longest, whose counters restart if it returns. Clients with a flow or
+ * subscription are never evicted. Thread-safe.
  */
 public final class Clients {
     static final int MOST = 1_000;
-    /** Longer names are cut: they are for people, and anybody may give them. */
+    /** Longer names are truncated, because clients choose them freely and they are only displayed. */
     static final int LONGEST_NAME = 160;
 
     private final ConcurrentSkipListMap<String, ClientTally> known = new ConcurrentSkipListMap<>();
@@ -26,9 +26,9 @@ public final class Clients {
     }
 
     /**
-     * The client of that name, known from now on.
+     * Returns the counters of a client, registering it on first use.
      *
-     * @param username who it says it is; empty if that is not known
+     * @param username the username that the client reports; empty if unknown
      */
     public ClientTally client(String name, String username) {
         if (name.isBlank()) {
@@ -63,12 +63,16 @@ public final class Clients {
                 .ifPresent(entry -> known.remove(entry.getKey()));
     }
 
-    /** All that are known, in the order of their names. */
+    /** Returns all registered clients, sorted by name. */
     public List<ClientView> list() {
         return known.values().stream().map(ClientTally::view).toList();
     }
 
-    /** @throws BrokerException {@code NOT_FOUND} */
+    /**
+     * Returns the statistics of a client.
+     *
+     * @throws BrokerException {@code NOT_FOUND} if the client is not registered
+     */
     public ClientView view(String name) {
         ClientTally tally = known.get(name);
         if (tally == null) {

@@ -1,4 +1,4 @@
-/** What each client of a VPN has done: counted where it happens, shown to administrators [spec 1.5]. */
+/** Per-client statistics of a VPN, which the management API shows. */
 @NullMarked
 package io.reprise.broker.engine.client;
 

@@ -8,7 +8,10 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the cluster needs from this node's engine. Thread-safe; no method blocks unless it says so. */
+/**
+ * The operations that the cluster needs from this node's engine. Thread-safe; a method blocks only if its comment says
+ * so.
+ */
 public interface ClusterEngine {
 
     /** Returns the engine without routing. */

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.cluster;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 
-/** What a node says about itself when it joins the cluster or opens a link. */
+/** The identity that a node presents when it joins the cluster or opens a link. */
 public record NodeIdentity(String node, String transactionNodeId, String databaseId) {
     public static NodeIdentity read(WireReader in) {
         return new NodeIdentity(in.readString(), in.readString(), in.readString());

@@ -11,7 +11,7 @@ public final class NotExecutedException extends BrokerException {
         super(ErrorCode.VPN_STARTING, message);
     }
 
-    /** Whether an engine refuses work with this code when its ownership epoch ends. */
+    /** Returns whether an engine rejects work with this code when its ownership epoch ends. */
     public static boolean isDeparture(ErrorCode code) {
         return code == ErrorCode.VPN_DOWN || code == ErrorCode.VPN_STARTING || code == ErrorCode.STEPPED_DOWN;
     }

@@ -10,10 +10,13 @@ public interface OwnedEpoch {
 
     boolean hasPreparedBranches();
 
-    /** Whether the epoch has stopped taking work, which is final. */
+    /** Returns whether the epoch has permanently stopped accepting work. */
     boolean isEnding();
 
-    /** Whether the epoch is ending, or is draining its deliveries before it ends. What it refuses then can go to the next owner. */
+    /**
+     * Returns whether the epoch is ending, or is draining its deliveries before it ends. Work that it rejects in that
+     * state can go to the next owner.
+     */
     boolean isDeparting();
 
     /** Whether the VPN cannot be served because its data is damaged. */

@@ -11,40 +11,39 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import org.jspecify.annotations.Nullable;
 
-/** Whether an endpoint takes a message, and if not whether its publisher is told [spec 1.4, 1.5]. Pure. */
+/** Decides whether an endpoint accepts a message, and whether the publisher is notified of a rejection. Stateless. */
 public final class Admission {
-    /** Below the default priority of Jakarta Messaging a message counts as of low priority. */
+    /** A message has low priority if it is below the default priority of Jakarta Messaging. */
     private static final int LOW_PRIORITY_BELOW = Message.DEFAULT_PRIORITY;
 
     private Admission() {}
 
     /**
-     * Why an endpoint refuses a message.
+     * The reason why an endpoint rejects a message.
      *
-     * @param code the reason
-     * @param toSender whether the publisher gets a NACK; else the endpoint is skipped
-     * @param text for the publisher
+     * @param toSender whether the publisher gets a NACK; otherwise the endpoint is skipped silently
+     * @param text the error message for the publisher
      */
     public record Refusal(ErrorCode code, boolean toSender, String text) {
         public Rejected rejected() {
             return new Rejected(code, text);
         }
 
-        /** The same, not told. */
+        /** Returns a copy that is not reported to the publisher. */
         public Refusal silent() {
             return new Refusal(code, false, text);
         }
     }
 
     /**
-     * Decides.
+     * Checks a published message against the limits of the endpoint and the VPN.
      *
-     * @param state what is on the endpoint
-     * @param addedMessages what this entry adds before it
-     * @param addedBytes their bytes
-     * @param limitBytes up to how much it may be filled
-     * @param vpnRoom what is left of the VPN's quota, bytes
-     * @return null if it is taken
+     * @param state the endpoint's committed state
+     * @param addedMessages the number of messages that the same entry adds before this one
+     * @param addedBytes the total size of those messages
+     * @param limitBytes the size up to which the endpoint may be filled
+     * @param vpnFreeBytes the unused part of the VPN's quota
+     * @return null if the message is accepted
      */
     public static @Nullable Refusal refusal(
             EndpointConfig endpoint,
@@ -59,7 +58,7 @@ public final class Admission {
         if (noRoom != null) {
             return noRoom;
         }
-        // On a last-value queue it takes the place of what is there.
+        // On a last-value queue, the message replaces the current content.
         long replacedBytes = settings.isLastValueQueue() ? state.sizeBytes() + addedBytes : 0;
         if (message.sizeBytes() - replacedBytes > vpnRoom) {
             return refusal(
@@ -86,9 +85,10 @@ public final class Admission {
     }
 
     /**
-     * The same for a message that the broker moves there: what counts is whether there is a place for it.
+     * Checks a message that the broker itself moves to the endpoint. Only ingress, the maximum message size and the
+     * endpoint's quota apply.
      *
-     * @return null if there is
+     * @return null if the message is accepted
      */
     public static @Nullable Refusal refusalToMove(
             EndpointConfig endpoint, EndpointState state, long addedBytes, long limitBytes, int sizeBytes) {
@@ -104,7 +104,7 @@ public final class Admission {
                     "maxMsgSize=" + settings.maxMsgSizeBytes() + " B");
         }
         long usedBytes = state.sizeBytes() + state.reservedBytes() + addedBytes;
-        // While a replay runs its quota limits nobody [spec 2.4].
+        // The endpoint's quota does not apply while a replay holds back new messages.
         if (!settings.isLastValueQueue() && !state.replay().state().holdsBack() && usedBytes + sizeBytes > limitBytes) {
             return refusal(
                     endpoint,
@@ -122,7 +122,10 @@ public final class Admission {
         return new Refusal(code, toSender, endpoint.label() + " refused: " + actual + ", allowed: " + allowed);
     }
 
-    /** Expiry is the earlier of the sender's and the endpoint's own, and only where it is respected [spec 1.4]. */
+    /**
+     * Computes a message's lane and expiry on an endpoint. The expiry is the earlier of the sender's and the
+     * endpoint's, and applies only if the endpoint respects TTLs.
+     */
     public static Placement placement(
             EndpointConfig endpoint, int partition, int messagePriority, long senderExpirationMillis, long nowMillis) {
         EndpointSettings settings = endpoint.settings();
@@ -137,7 +140,7 @@ public final class Admission {
         return new Placement(endpoint.id(), Lanes.ofPartition(lane, partition), expirationMillis);
     }
 
-    /** When what lives so long from now ends; 0 = never, and so is what lies past the end of time. */
+    /** Returns the expiry time for a TTL that starts now, or 0 (never) if the TTL is 0 or the sum overflows. */
     public static long deadline(long nowMillis, long ttlMillis) {
         return ttlMillis == 0 ? 0 : Math.max(0, nowMillis + ttlMillis);
     }

@@ -6,7 +6,10 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads or copies something of the state between two entries, on the committer's thread. Our own code only, and short. */
+/**
+ * Reads or copies state on the committer thread, between two entries. The task must be short, and must not run
+ * application code.
+ */
 final class BoundaryTask extends Operation {
     private final Runnable task;
 
@@ -19,7 +22,7 @@ final class BoundaryTask extends Operation {
         task.run();
     }
 
-    /** What a task of this kind brings back. */
+    /** Holds the result of a task. */
     static final class Result<T> {
         private final Supplier<T> supplier;
         private @Nullable T value;
@@ -32,7 +35,7 @@ final class BoundaryTask extends Operation {
             value = supplier.get();
         }
 
-        /** The value, once the task has run. */
+        /** Returns the value after the task has run, or throws the task's failure. */
         T get(CommitOutcome outcome) {
             outcome.orThrow();
             T computed = value;

@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What was decided since the broker started. The committer counts, anyone reads. */
+/**
+ * Counts the committer's results since the broker started. The committer updates the counters, and any thread may read
+ * them.
+ */
 public final class CommitCounters {
     private final Map<Long, Long> refusedReplaysByEndpoint = new ConcurrentHashMap<>();
     final LongAdder published = new LongAdder();
@@ -42,7 +45,7 @@ public final class CommitCounters {
         }
     }
 
-    /** An entry is on disk. */
+    /** Counts an entry that has been stored. */
     void committed(EntryHead head, int duplicatesInIt) {
         commits.increment();
         duplicates.add(duplicatesInIt);
@@ -65,7 +68,7 @@ public final class CommitCounters {
         logged.add(head.lastTimeMillis(), loggedHere, bytesHere);
     }
 
-    /** Messages have left the replay log. */
+    /** Counts messages that were trimmed from the replay log. */
     void trimmed(long messages, long bytes, long timeMillis) {
         trimmed.add(timeMillis, messages, bytes);
     }
@@ -88,7 +91,7 @@ public final class CommitCounters {
         return replaysCompleted.sum();
     }
 
-    /** Cancelled ones too. */
+    /** Returns the number of replays that failed or were cancelled. */
     public long failedReplays() {
         return replaysFailed.sum();
     }
@@ -97,12 +100,15 @@ public final class CommitCounters {
         return replayedMessages.sum();
     }
 
-    /** Acknowledgements of what a replay had taken off the endpoint. */
+    /**
+     * Returns the number of acknowledgements that were ignored because a replay had taken their messages off the
+     * endpoint.
+     */
     public long voidAcks() {
         return voidAcks.sum();
     }
 
-    /** Messages were refused to their publisher. */
+    /** Counts messages whose rejection was reported to the publisher. */
     public void rejected(ErrorCode code, int messages) {
         LongAdder counter = rejections.get(code);
         if (counter != null) {
@@ -126,27 +132,36 @@ public final class CommitCounters {
         return commits.sum();
     }
 
-    /** Non-persistent messages whose senders heard of their admission, and whose entry was not stored, or perhaps not. */
+    /**
+     * Returns the number of non-persistent messages that were confirmed on admission, but whose entry failed or has an
+     * unknown outcome.
+     */
     public long lost() {
         return lost.sum();
     }
 
-    /** Direct messages that endpoints or the log attract, and that were not stored for want of room. */
+    /**
+     * Returns the number of direct messages that matched an endpoint or the replay log, but were discarded for lack of
+     * space.
+     */
     public long promotionDiscards() {
         return promotionDiscards.sum();
     }
 
-    /** Messages refused to their publishers as it had no room ({@code discardReplayLogOverQuota}). */
+    /**
+     * Returns the number of messages that were rejected because the replay log was full ({@code
+     * discardReplayLogOverQuota}).
+     */
     public long overQuota() {
         return overQuota.sum();
     }
 
-    /** Messages refused to their publishers, for all reasons. */
+    /** Returns the number of messages whose rejection was reported to the publisher, for any reason. */
     public long rejected() {
         return rejections.values().stream().mapToLong(LongAdder::sum).sum();
     }
 
-    /** The same by reason; only those that occurred. */
+    /** Returns the rejections by reason, omitting reasons that never occurred. */
     public Map<ErrorCode, Long> rejections() {
         Map<ErrorCode, Long> result = new EnumMap<>(ErrorCode.class);
         rejections.forEach((code, counter) -> {

@@ -3,41 +3,45 @@ package io.reprise.broker.engine.commit;
 import io.reprise.broker.engine.log.EntryHead;
 import java.util.function.LongFunction;
 
-/** Hears of entries written, for metrics and events. The committer's thread, unless said otherwise; must not block. */
+/**
+ * Receives commit events for metrics and the event log. Called on the committer thread unless stated otherwise, and
+ * must not block.
+ */
 public interface CommitListener {
     /**
-     * An entry was written.
+     * Called after an entry was written.
      *
-     * @param nanos how long the database took
-     * @param operations in it
-     * @param messages in it
-     * @param bytes head and body
+     * @param nanos the duration of the database write
+     * @param operations the number of operations in the entry
+     * @param messages the number of messages in the entry
+     * @param bytes the size of the entry's head and body
      */
     void committed(long nanos, int operations, int messages, int bytes);
 
     /**
-     * An entry is on disk, and what it says has taken effect.
+     * Called after an entry was stored and applied.
      *
-     * @param endpoints what people call each, by its id
+     * @param endpoints returns the display name of an endpoint id
      */
     default void applied(EntryHead head, LongFunction<String> endpoints) {}
 
     /**
-     * A message has been delivered more often than its consumer's limit allows now, and dies. Any thread.
+     * Called on any thread when a message is dead-lettered because its delivery count exceeds a limit that has been
+     * lowered.
      *
-     * @param endpoint for people
+     * @param endpoint the endpoint's display name
      */
     default void limitWasLowered(String endpoint, long msgId, int deliveries, int limit) {}
 
-    /** Messages were refused to their publishers as the replay log has no room. */
+    /** Called after messages were rejected because the replay log is full. */
     default void logOverQuota(long messages) {}
 
-    /** A publisher was told that its messages are stored, or admitted; so long after they were put in. Any thread. */
+    /** Called on any thread when a publish is confirmed as stored or admitted, with the time since it was submitted. */
     default void answered(long nanos) {}
 
-    /** A message that was not presented before was presented, so long after it was taken in. Any thread. */
+    /** Called on any thread when a message is presented for the first time, with the time since it was spooled. */
     default void delivered(long millis) {}
 
-    /** For nobody. */
+    /** Ignores all events. */
     CommitListener NONE = (nanos, operations, messages, bytes) -> {};
 }

@@ -24,14 +24,15 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one thread that changes a VPN's durable state: takes what waits, decides, writes it as one row, and only then applies
- * it, tells delivery, and settles. While one entry is being written the next gathers ({@link GroupCommit}). Runs until its
- * intake is closed or it can't go on.
+ * The single thread that changes a VPN's durable state. In each cycle it takes the queued operations, decides their
+ * outcomes and writes them as one log entry. Only then does it apply the entry, notify the dispatcher and complete the
+ * operations. New operations queue up during the write ({@link GroupCommit}). It runs until its intake is closed or a
+ * fatal error occurs.
  */
 final class Committer implements Runnable {
     private static final System.Logger LOG = SafeLogger.of(Committer.class);
 
-    /** An entry's bound [LOG.md L4]; larger content was uploaded beforehand. */
+    /** The size limit of an entry [LOG.md L4]. Larger content is uploaded beforehand. */
     static final int MAX_ENTRY_BYTES = 1 << 20;
 
     private static final int MAX_OPERATIONS = 10_000;
@@ -40,7 +41,10 @@ final class Committer implements Runnable {
 
     private static final long RESTS = 0;
 
-    /** So many may be refused while an entry gathers: what waits in it must not wait for a flood of refusals to end. */
+    /**
+     * Limits the rejections while a draft is filled, so that a flood of them cannot delay the operations already
+     * accepted.
+     */
     private static final int MAX_REFUSED = 1_000;
 
     private final VpnStore store;
@@ -61,7 +65,10 @@ final class Committer implements Runnable {
     private volatile LiveFeed live = LiveFeed.NONE;
 
     private volatile CoreEnd end = CoreEnd.CLOSED;
-    /** By {@link System#nanoTime}, never {@link #RESTS}. */
+    /**
+     * The {@link System#nanoTime} at which the current cycle began, or {@link #IDLE}. A start time never equals that
+     * value.
+     */
     private volatile long busySinceNanos = RESTS;
 
     Committer(Parts parts, Intake intake, PresentedMarks marks, LogRoom log, ParkedPublishes parked) {
@@ -82,7 +89,6 @@ final class Committer implements Runnable {
         this.figures = VpnFigures.of(state);
     }
 
-    /** What a committer works with. */
     record Parts(
             VpnStore store,
             VpnState state,
@@ -121,7 +127,7 @@ final class Committer implements Runnable {
         }
     }
 
-    /** Says who hears of what is committed; before it runs. */
+    /** Sets the feed that receives the committed entries. Must be called before the committer runs. */
     void onLive(LiveFeed told) {
         live = told;
     }
@@ -130,12 +136,15 @@ final class Committer implements Runnable {
         return end;
     }
 
-    /** The state's figures after the last entry; any thread, at once. */
+    /** Returns a summary of the VPN as of the last entry. Thread-safe, and never blocks. */
     VpnFigures figures() {
         return figures;
     }
 
-    /** For how long it has been at one entry; 0 while it rests. Any thread, at once. */
+    /**
+     * Returns how long the committer has been working on the current entry, or 0 if it is idle. Thread-safe, and never
+     * blocks.
+     */
     long busyNanos() {
         long since = busySinceNanos;
         return since == RESTS ? 0 : Math.max(0, System.nanoTime() - since);
@@ -150,7 +159,7 @@ final class Committer implements Runnable {
         }
     }
 
-    /** One entry: gathers, writes, applies; false if it can't go on. */
+    /** Fills, writes and applies one entry. Returns false if the committer must stop. */
     private boolean round() {
         Draft draft = begin();
         ConfigurationOperation configuration = null;
@@ -161,7 +170,7 @@ final class Committer implements Runnable {
             marks.into(draft, System.nanoTime());
             goesOn = commit(draft) && (configuration == null || configure(configuration));
         } catch (Throwable fault) {
-            // Whatever it was, what is on disk and what is in memory may differ now: only the database knows.
+            // After any error, the state in memory may differ from the log, and must be rebuilt from the database.
             brokenBy(fault);
         }
         if (configuration != null) {
@@ -181,8 +190,8 @@ final class Committer implements Runnable {
     }
 
     /**
-     * Everything in it is told how it ended. If it failed, its marks wait for the next entry, and what was only admitted is lost, or may
-     * be [spec 1.5].
+     * Completes all operations of a draft. If the draft failed, its delivery marks are queued for the next entry, and
+     * its messages that were confirmed on admission are counted as lost.
      */
     private void settle(Draft draft) {
         if (draft.isFailed()) {
@@ -221,7 +230,10 @@ final class Committer implements Runnable {
         }
     }
 
-    /** Takes what is there into the draft; ends at a configuration command, which wants an entry of its own. */
+    /**
+     * Adds queued operations to the draft. Stops at a configuration change and returns it, because it needs an entry of
+     * its own.
+     */
     private @Nullable ConfigurationOperation gather(Draft draft) {
         int decided = 0;
         while (draft.operations() < MAX_OPERATIONS && decided - draft.operations() < MAX_REFUSED) {
@@ -247,10 +259,10 @@ final class Committer implements Runnable {
     }
 
     /**
-     * Decides one operation, or puts it back for the next entry. An unexpected fault fails it and everything in the draft,
-     * which is thrown away whole [LOG.md L3].
+     * Decides one operation, or puts it back for the next entry. An unexpected exception fails the operation and the
+     * whole draft, which is then discarded [LOG.md L3].
      *
-     * @return false if the draft is to be written now
+     * @return false if the draft must be written now
      */
     private boolean decide(Operation operation, Draft draft) {
         try {
@@ -292,7 +304,9 @@ final class Committer implements Runnable {
         });
     }
 
-    /** @param alongside what else takes the entry over in memory once it is on disk */
+    /**
+     * @param afterApply further in-memory updates to run once the entry is stored and applied
+     */
     private boolean finish(AppendResult result, LogEntry entry, EntryHead head, Draft draft, Runnable alongside) {
         return switch (result.kind()) {
             case COMMITTED -> applied(entry, head, draft, alongside);
@@ -304,7 +318,8 @@ final class Committer implements Runnable {
                 yield true;
             }
             case FENCED -> {
-                // The slot may have held it and been emptied by the new owner since: no plain error [spec 1.5].
+                // The entry may have been stored, and then emptied by the new owner. The outcome is therefore unknown,
+                // not a rejection.
                 draft.fail(new Unknown("being stored when another broker took over: " + result.reason()));
                 settle(draft);
                 end = CoreEnd.FENCED;
@@ -319,7 +334,7 @@ final class Committer implements Runnable {
         };
     }
 
-    /** The entry is on disk: whatever happens now, its operations are done. */
+    /** Applies a stored entry. Its operations succeed even if applying fails, because the entry is durable. */
     private boolean applied(LogEntry entry, EntryHead head, Draft draft, Runnable alongside) {
         try {
             long trimmedBefore = state.log().trimmedCount();

@@ -3,13 +3,15 @@ package io.reprise.broker.engine.commit;
 import io.reprise.broker.engine.state.VpnState;
 import java.util.function.Function;
 
-/** A change of configuration: planned by the committer, written in an entry and a transaction of its own [LOG.md L6]. */
+/**
+ * A configuration change. The committer plans it, and writes it in an entry and a transaction of its own [LOG.md L6].
+ */
 final class ConfigurationOperation extends Operation {
     private final Function<VpnState, ConfigurationPlan> planner;
 
     /**
-     * @param planner checks the change against what there is, on the committer's thread; a {@link
-     *     io.reprise.broker.model.error.BrokerException} refuses it
+     * @param planner validates the change against the current state on the committer thread; it throws a {@link
+     *     io.reprise.broker.model.error.BrokerException} to reject the change
      */
     ConfigurationOperation(Function<VpnState, ConfigurationPlan> planner, long timeoutMillis) {
         super(timeoutMillis);

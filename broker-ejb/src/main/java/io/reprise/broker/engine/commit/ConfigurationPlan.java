@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A planned change of configuration.
+ * A validated configuration change that is ready to be written.
  *
- * @param effects what the fold must know
- * @param write writes the entities, in the entry's transaction [LOG.md L6]
- * @param apply takes the change over in memory, once it is on disk; the committer's thread
+ * @param effects the effects to record in the log entry
+ * @param write writes the entities in the entry's transaction [LOG.md L6]
+ * @param apply updates the in-memory configuration on the committer thread, after the entry is stored
  */
 public record ConfigurationPlan(List<Effect> effects, Consumer<ConfigurationWrites> write, Runnable apply) {
-    /** Nothing is changed. */
+    /** A plan that changes nothing. */
     public static final ConfigurationPlan NOTHING = new ConfigurationPlan(List.of(), writes -> {}, () -> {});
 
-    /** All of these as one change, in this order. */
+    /** Combines plans into one change that runs them in the given order. */
     public static ConfigurationPlan all(List<ConfigurationPlan> parts) {
         return new ConfigurationPlan(
                 parts.stream().flatMap(part -> part.effects().stream()).toList(),

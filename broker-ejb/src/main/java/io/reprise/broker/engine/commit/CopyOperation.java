@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Appends a logged or spooled message to an endpoint under a new id, restarting its time to live [LOG.md L13]. */
 public final class CopyOperation extends Operation {
-    /** {@link #sourceId} of the replay log. */
+    /** The {@link #sourceId} that denotes the replay log. */
     public static final long OF_LOG = -1;
 
     private final VpnCore core;
@@ -24,7 +24,9 @@ public final class CopyOperation extends Operation {
     private final long sourceId;
     private final long endpointId;
 
-    /** @param sourceId the endpoint that has it, or {@link #OF_LOG} */
+    /**
+     * @param sourceId the id of the endpoint that holds the message, or {@link #FROM_REPLAY_LOG}
+     */
     public CopyOperation(VpnCore core, MessageSlot original, long sourceId, long endpointId) {
         super(core.timeoutMillis());
         this.core = core;
@@ -67,7 +69,7 @@ public final class CopyOperation extends Operation {
         return true;
     }
 
-    /** Where it was to be copied from may have let it go since it was found there. */
+    /** Returns a rejection if the message has left its source since it was looked up; otherwise null. */
     private @Nullable Rejected gone(VpnState state) {
         long msgId = original.msgId();
         if (sourceId == OF_LOG) {

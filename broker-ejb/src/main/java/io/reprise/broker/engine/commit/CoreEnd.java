@@ -1,11 +1,14 @@
 package io.reprise.broker.engine.commit;
 
-/** Why a core's committer ended. */
+/** The reason why a committer stopped. */
 public enum CoreEnd {
-    /** It was closed. */
+    /** The VPN was closed normally. */
     CLOSED,
     /** Another owner took over. */
     FENCED,
-    /** Its own state can't be trusted, or an outcome is unknown: to be rebuilt from the database [LOG.md L3]. */
+    /**
+     * The in-memory state may be wrong, or a write has an unknown outcome. The state must be rebuilt from the database
+     * [LOG.md L3].
+     */
     REBUILD
 }

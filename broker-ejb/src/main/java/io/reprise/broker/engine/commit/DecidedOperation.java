@@ -2,7 +2,7 @@ package io.reprise.broker.engine.commit;
 
 import java.util.function.BiPredicate;
 
-/** An operation whose decision is a function, and which needs no clean-up when it is refused. */
+/** An operation that delegates its decision to a function, and needs no clean-up when it is rejected. */
 final class DecidedOperation extends Operation {
     private final int entryBytes;
     private final BiPredicate<Operation, Draft> decision;

@@ -5,11 +5,14 @@ import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 
-/** Bounds the stored topic messages that wait for their delivery time. Used only by the committer, and before it by recovery. */
+/**
+ * Bounds the stored topic messages that wait for their delivery time. Used only by recovery, and then by the committer
+ * thread.
+ */
 final class DelayedQuota {
     static final long MAX_BYTES = 1_000_000_000;
 
-    /** What a message counts for beside its size, which also bounds the number of messages. */
+    /** Charged for each message in addition to its size, which also bounds the number of messages. */
     private static final int OVERHEAD_BYTES = 100;
 
     private long messages;

@@ -28,17 +28,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entry being put together: what its operations will have done, laid over the committed state so that each decides as if
- * those before it were committed [LOG.md L3]. Thrown away if it can't be written. The committer's; not thread-safe.
+ * The log entry under construction. It overlays the changes of its operations on the committed state, so that each
+ * operation is decided as if the earlier ones were committed [LOG.md L3]. It is discarded if it cannot be written. Used
+ * only by the committer thread.
  */
 public final class Draft {
-    /** What one copy of a message adds to an entry at most: endpoint id, lane, expiry. */
+    /** The maximum size of one placement in an entry: endpoint id, lane and expiry. */
     private static final int PLACEMENT_BYTES = 21;
 
-    /** What a message's first wait adds to an entry at most: tag, endpoint id, generation, id, time. */
+    /**
+     * The maximum size of one initial delivery delay in an entry: tag, endpoint id, generation, message id and time.
+     */
     private static final int DELAY_BYTES = 33;
 
-    /** What a slot takes in an entry beside its topic and its endpoint's name. */
+    /** The size of a message slot in an entry, without its topic and endpoint name. */
     private static final int SLOT_BYTES = 160;
 
     private final VpnState state;
@@ -74,27 +77,29 @@ public final class Draft {
     private long reservedLogBytes;
     private Cut trimmed = Cut.NOTHING;
 
-    /** An operation that is in the entry, and what it is told once that is on disk. */
+    /** An operation in the entry, and the outcome that it gets once the entry is stored. */
     private record Included(Operation operation, CommitOutcome outcome) {}
 
-    /** What was added to an endpoint here, on top of the state and what is reserved there; less than nothing, if more left it. */
+    /**
+     * The draft's net change to one endpoint, on top of the committed state and its reservations. Negative if more was
+     * removed than added.
+     */
     public static final class Added {
         public long messages;
         public long bytes;
-        /** The newest message of a last-value queue placed here; null if none. */
+        /** The newest message that this draft places on a last-value queue, or {@code NONE}. */
         MessageOnEndpoint lastValue = MessageOnEndpoint.NONE;
 
         int lastValueBytes;
     }
 
-    /** A message on an endpoint. */
     record MessageOnEndpoint(long endpointId, long msgId) {
         static final MessageOnEndpoint NONE = new MessageOnEndpoint(0, 0);
     }
 
     /**
-     * @param nowMillis the wall clock, from which deadlines count; the spooled time never falls, so what orders is the later of
-     *     it and the last one [LOG.md L20]
+     * @param nowMillis the wall-clock time, from which deadlines are computed. The spooled time is the later of this
+     *     and the previous entry's time, so that it never goes backwards [LOG.md L20].
      */
     Draft(VpnState state, SubjectHeads heads, long nowMillis) {
         this.state = state;
@@ -135,17 +140,17 @@ public final class Draft {
         return callers;
     }
 
-    /** Whether so many bytes more still fit; an entry takes its first operation whatever its size. */
+    /** Returns whether the given number of bytes still fits. The first operation of an entry always fits. */
     boolean hasRoomFor(int bytes, int maxBytes) {
         return !sealed && (entryBytes == 0 || (long) entryBytes + bytes <= maxBytes);
     }
 
-    /** What so many copies of messages add to an entry at most, bytes. */
+    /** Returns the maximum number of bytes that this many placements add to an entry. */
     public static long placementBytes(long placements) {
         return placements * PLACEMENT_BYTES;
     }
 
-    /** Returns the most that moving or copying these messages adds to an entry. */
+    /** Returns the maximum number of bytes that moving or copying these messages adds to an entry. */
     public static int moveBytes(List<MessageSlot> messages) {
         int bytes = 0;
         for (MessageSlot slot : messages) {
@@ -154,12 +159,12 @@ public final class Draft {
         return bytes;
     }
 
-    /** What so many waits of messages add to an entry at most, bytes. */
+    /** Returns the maximum number of bytes that this many delivery delays add to an entry. */
     public static long delayBytes(long delays) {
         return delays * DELAY_BYTES;
     }
 
-    /** A message placed here waits for its first delivery until then, milliseconds of the epoch. */
+    /** Delays the first delivery of a message in this draft until the given time, in epoch milliseconds. */
     void delay(EndpointState on, long msgId, long untilMillis) {
         effect(new Delayed(on.id(), on.generationOf(msgId), msgId, untilMillis));
         entryBytes += DELAY_BYTES;
@@ -171,17 +176,17 @@ public final class Draft {
         entryBytes += operation.entryBytes();
     }
 
-    /** A direct message is among what it stores. */
+    /** Records that the draft stores a direct message of the given size. */
     public void promoted(int bytes) {
         promotedBytes += bytes;
     }
 
-    /** What promoted messages add to the entry. */
+    /** Returns the number of bytes that promoted messages add to the entry. */
     int promotedBytes() {
         return promotedBytes;
     }
 
-    /** Whatever was included ends like this instead. */
+    /** Fails the draft. All included operations get this outcome instead of their own. */
     void fail(CommitOutcome instead) {
         failure = instead;
     }
@@ -190,7 +195,10 @@ public final class Draft {
         return failure != null;
     }
 
-    /** Messages that are lost by its failure, and that their senders believe accepted; told once. */
+    /**
+     * Returns the number of messages that were already confirmed to their senders, and are lost because the draft
+     * failed. Each is reported only once.
+     */
     int lostMessages() {
         int lost = 0;
         if (isFailed()) {
@@ -201,7 +209,7 @@ public final class Draft {
         return lost;
     }
 
-    /** A delivery is marked as presented, unless its message is gone, or going in this draft. */
+    /** Records that a delivery was presented, unless its message is gone or is being removed. */
     void mark(EngineDelivery delivery) {
         AckRef ref = delivery.ref();
         marked.add(delivery);
@@ -210,7 +218,7 @@ public final class Draft {
         }
     }
 
-    /** An endpoint is over its quota with what this adds: its oldest messages are to go. */
+    /** Records that this draft takes an endpoint over its quota, so that its oldest messages must be discarded. */
     public void overflow(long endpointId) {
         overflowing.add(endpointId);
     }
@@ -219,12 +227,11 @@ public final class Draft {
         return overflowing;
     }
 
-    /** The deliveries marked here. */
     List<EngineDelivery> marked() {
         return marked;
     }
 
-    /** Tells every operation included how it ended. */
+    /** Completes every included operation with its outcome, or with the draft's failure. */
     void settleAll() {
         CommitOutcome failed = failure;
         for (Included each : included) {
@@ -237,29 +244,36 @@ public final class Draft {
         return added.computeIfAbsent(endpointId, none -> new Added());
     }
 
-    /** What was added here to all endpoints together, as {@link Added}. */
+    /** Returns the net number of bytes that this draft adds to all endpoints; see {@link EndpointDelta}. */
     public long addedBytes() {
         return addedBytes;
     }
 
-    /** What is put into the replay log here, bytes. */
+    /** Returns the number of bytes that this draft adds to the replay log. */
     public long loggedBytes() {
         return loggedBytes;
     }
 
-    /** What branches prepared here will put into it, bytes; less what those decided here would have. */
+    /**
+     * Returns the replay log space reserved by the branches that this draft prepares, minus the space released by those
+     * that it completes.
+     */
     long reservedLogBytes() {
         return reservedLogBytes;
     }
 
-    /** The oldest of the replay log leave it; of several that want that, the one that goes farthest. How many more leave it now. */
+    /**
+     * Trims the oldest entries from the replay log. If called several times, the largest trim applies.
+     *
+     * @return the number of additional messages that this call trims
+     */
     public long trim(Cut cut) {
         long before = trimmed.messages();
         trimmed = cut.throughMsgId() > trimmed.throughMsgId() ? cut : trimmed;
         return trimmed.messages() - before;
     }
 
-    /** Puts bytes into the entry's body; where they are. */
+    /** Appends content to the entry's body, and returns its location. */
     public BodyLocation append(byte[] content, int crc32c) {
         BodyLocation location = new BodyLocation(null, bodyBytes, content.length, crc32c);
         contents.add(content);
@@ -267,7 +281,7 @@ public final class Draft {
         return location;
     }
 
-    /** Gives a message the next id and its places. */
+    /** Assigns the next id to a message, and adds it to the entry and to its endpoints. */
     public MessageSlot place(MessageSlot template) {
         long msgId = nextMsgId++;
         MessageSlot slot = subjects.place(template.accepted(msgId), this);
@@ -290,41 +304,47 @@ public final class Draft {
         }
     }
 
-    /** Snapshots count for no quota. */
+    /** Snapshots do not count towards any quota. */
     private void addBytes(long endpointId, long bytes) {
         addedBytes += endpointId == VpnState.SNAPSHOTS ? 0 : bytes;
     }
 
     /**
-     * A message was placed that may be delivered soon, as little lies before it: where deliveries may go is reserved with it, so
-     * that nobody waits for that [LOG.md L24].
+     * Advances the delivery horizon for a new message that has few messages ahead of it, so that its delivery needs no
+     * extra log write [LOG.md L24].
      */
     public void expectDelivery(Placement placement, long msgId) {
         horizons.expect(placement, msgId, added(placement.endpointId()).messages);
     }
 
-    /** Messages of a priority may be presented up to this id. */
+    /** Advances the delivery horizon, so that messages of this priority may be presented up to the given id. */
     public void reserveHorizon(long endpointId, int priority, long msgId) {
         horizons.reserve(endpointId, priority, msgId);
     }
 
-    /** Whether the message is on its endpoint, and no branch and nothing in this draft takes it off. */
+    /**
+     * Returns whether the message is on its endpoint, and is neither acknowledged by a prepared branch nor removed by
+     * this draft.
+     */
     public boolean isThere(AckRef ref) {
         return isOn(ref) && !state.isInDoubt(ref) && !isPrepared(ref);
     }
 
-    /** Whether the message is on its endpoint, and nothing in this draft takes it off. */
+    /** Returns whether the message is on its endpoint, and this draft does not remove it. */
     public boolean isOn(AckRef ref) {
         EndpointState on = state.endpoint(ref.endpointId());
         return on != null && on.contains(ref.generation(), ref.msgId()) && !isRemoved(ref);
     }
 
-    /** Whether the message is there, or was before the endpoint's replay and may come back: an acknowledgement of it means something. */
+    /**
+     * Returns whether an acknowledgement of the message would have an effect. It must be on the endpoint, or in the
+     * backlog that a replay has set aside, and must not be acknowledged by a prepared branch.
+     */
     public boolean isKept(AckRef ref) {
         return isThere(ref) || isSetAside(ref) && !state.isInDoubt(ref) && !isPrepared(ref);
     }
 
-    /** Whether a replay has set the message aside, and nothing in this draft takes it from there. */
+    /** Returns whether a replay has set the message aside, and this draft does not remove it. */
     public boolean isSetAside(AckRef ref) {
         EndpointState on = state.endpoint(ref.endpointId());
         return on != null && on.isSetAside(ref.generation(), ref.msgId()) && !isRemoved(ref);
@@ -335,8 +355,9 @@ public final class Draft {
     }
 
     /**
-     * A message leaves its endpoint. If that is a replay's copy, the original that was set aside won't come back either; unless it only made
-     * room for a newer value: which is the newest then is seen when it comes back.
+     * Removes a message from its endpoint. Removing a replayed copy also removes the original that the replay set
+     * aside. The exception is a copy replaced by a newer value: the newest value is then determined when the old
+     * backlog is restored.
      */
     public void remove(AckRef ref, Removal reason) {
         EndpointState from = state.endpoint(ref.endpointId());
@@ -356,20 +377,23 @@ public final class Draft {
         addBytes(ref.endpointId(), -ref.sizeBytes());
     }
 
-    /** A message of a branch being prepared takes its room, but no id and no place yet. */
+    /**
+     * Reserves quota for a message of a branch that is being prepared. The message gets its id and position only at
+     * commit.
+     */
     public void reserve(Planned.Accepted accepted) {
         reservedLogBytes += accepted.logged() ? accepted.message().sizeBytes() : 0;
         add(accepted.placements(), 1, accepted.message().sizeBytes());
         entryBytes += (int) placementBytes(accepted.placements().size());
     }
 
-    /** A message of a branch being decided gives back the room that the state still counts as reserved. */
+    /** Releases the quota reserved for a message whose branch is being committed or rolled back. */
     public void unreserve(MessageSlot preparedMessage) {
         reservedLogBytes -= preparedMessage.logged() ? preparedMessage.sizeBytes() : 0;
         add(preparedMessage.placements(), -1, -preparedMessage.sizeBytes());
     }
 
-    /** An acknowledgement is part of a branch being prepared here. */
+    /** Records an acknowledgement in a branch that this draft prepares. */
     public void prepared(AckRef ref) {
         prepared.add(ref);
     }
@@ -386,19 +410,21 @@ public final class Draft {
         return publishers.contains(sequence);
     }
 
-    /** The highest sequence accepted here of a publisher; -1 if none. */
+    /** Returns the highest sequence number of a publisher that this draft accepts, or -1 if there is none. */
     public long highestSequence(String publisherId) {
         return highestSequences.getOrDefault(publisherId, -1L);
     }
 
-    /** A sequence is accepted. */
     public void publisher(PublisherAccepted sequence) {
         publishers.add(sequence);
         highestSequences.merge(sequence.publisherId(), sequence.sequence(), Math::max);
         effect(sequence);
     }
 
-    /** A sequence is in a branch being prepared here: whether it is accepted is not decided yet. */
+    /**
+     * Records a publisher sequence number in a branch that this draft prepares. It is accepted only if the branch
+     * commits.
+     */
     public void preparedPublisher(PublisherAccepted sequence) {
         preparedPublishers.add(sequence);
     }
@@ -407,7 +433,7 @@ public final class Draft {
         return preparedPublishers.contains(sequence);
     }
 
-    /** A message was sent again: acknowledged and dropped, but for live subscribers. */
+    /** Records a duplicate message. It is acknowledged and not stored, but is still passed to live subscribers. */
     public void duplicate(EncodedMessage message) {
         duplicates.add(message);
     }
@@ -416,17 +442,17 @@ public final class Draft {
         return duplicates;
     }
 
-    /** Whether nothing is in it, and nobody waits for it. */
+    /** Returns whether the draft has neither content nor operations. */
     public boolean isBlank() {
         return isEmpty() && included.isEmpty();
     }
 
-    /** Nothing more is taken into it. */
+    /** Prevents further operations from being added. */
     public void seal() {
         sealed = true;
     }
 
-    /** Whether something about the endpoint's replay is decided here already. */
+    /** Returns whether this draft already contains a decision on the endpoint's replay. */
     public boolean touchesReplay(long endpointId) {
         return replays.contains(endpointId);
     }
@@ -435,7 +461,7 @@ public final class Draft {
         replays.add(endpointId);
     }
 
-    /** Copies of the log come to an endpoint. */
+    /** Adds a batch of replayed copies to an endpoint. */
     public void feed(Fed fed) {
         effect(fed);
         Added on = added(fed.endpointId());
@@ -447,7 +473,7 @@ public final class Draft {
         }
     }
 
-    /** Places on subjects given here. */
+    /** Returns this draft's changes to subjects. */
     public DraftSubjects subjects() {
         return subjects;
     }

@@ -13,9 +13,12 @@ import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** How far a draft lets deliveries go, by endpoint and priority [LOG.md L24]. The committer's. */
+/**
+ * Tracks how far a draft advances the delivery horizons. A horizon is the highest message id, per endpoint and
+ * priority, that may be presented without a further log write [LOG.md L24]. Used only by the committer thread.
+ */
 public final class DraftHorizons {
-    /** So far ahead deliveries are reserved: as many ids may be suspect after an unclean stop. */
+    /** The number of ids by which a horizon is moved ahead. As many messages may be suspect after a crash. */
     public static final int AHEAD_IDS = 1_000;
 
     private final VpnState state;
@@ -32,9 +35,10 @@ public final class DraftHorizons {
     }
 
     /**
-     * A message was placed. If little lies before it, it may be delivered at once: where deliveries may go moves with it.
+     * Advances the horizon past a new message if the backlog is short, because the message may then be delivered
+     * immediately.
      *
-     * @param addedMessages what the draft adds to its endpoint
+     * @param addedMessages the number of messages that the draft adds to the endpoint
      */
     void expect(Placement placement, long msgId, long addedMessages) {
         EndpointState on = state.endpoint(placement.endpointId());
@@ -47,7 +51,7 @@ public final class DraftHorizons {
         }
     }
 
-    /** Messages of a priority may be presented up to this id. */
+    /** Advances the horizon of a priority to the given id, unless it is already there. */
     public void reserve(long endpointId, int priority, long msgId) {
         EndpointState on = state.endpoint(endpointId);
         if (on != null && msgId > horizon(on, priority)) {
@@ -56,8 +60,8 @@ public final class DraftHorizons {
     }
 
     /**
-     * Returns how far to reserve for the delivery of a message. This covers the next 500 messages of its priority, however far
-     * apart their ids are, and never more than {@link #AHEAD_IDS} messages.
+     * Returns the horizon to reserve for the delivery of a message. It covers the next 500 messages of its priority,
+     * however far apart their ids are, and never more than {@link #AHEAD_IDS} messages.
      */
     public static long aheadOf(@Nullable EndpointState on, int priority, long msgId) {
         int half = AHEAD_IDS / 2;

@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** What a draft takes off endpoints, in as few effects as there are endpoints and reasons. The committer's. */
+/**
+ * Collects a draft's removals into one effect per endpoint, generation and reason. Used only by the committer thread.
+ */
 final class DraftRemovals {
     private final Map<Key, Ids> byReason = new LinkedHashMap<>();
     private final Set<AckRef> removed = new HashSet<>();

@@ -14,7 +14,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What a draft gives subjects: the numbers of guaranteed messages, and new snapshots in the place of old ones [spec 3]. The committer's. */
+/**
+ * A draft's changes to subjects: the sequence numbers of guaranteed messages, and replaced snapshots. Used only by the
+ * committer thread.
+ */
 public final class DraftSubjects {
     private static final Placement SNAPSHOT =
             new Placement(VpnState.SNAPSHOTS, Lanes.backlog(Message.DEFAULT_PRIORITY, 0), 0);
@@ -29,7 +32,10 @@ public final class DraftSubjects {
         this.state = state;
     }
 
-    /** Where a message goes: its endpoints, and if it is guaranteed and retained it becomes its subject's snapshot. */
+    /**
+     * Returns a message's placements on endpoints, plus a placement as its subject's snapshot if it is guaranteed and
+     * retained.
+     */
     public static List<Placement> placements(Planned.Accepted accepted) {
         Message message = accepted.message().message();
         if (!message.becomesSnapshot() || !message.deliveryMode().isGuaranteed()) {
@@ -40,18 +46,21 @@ public final class DraftSubjects {
         return placements;
     }
 
-    /** Only its subject's snapshot. */
+    /** Returns the placements of a message that is stored only as its subject's snapshot. */
     public static List<Placement> snapshotOnly() {
         return List.of(SNAPSHOT);
     }
 
-    /** Where a subject stands with what the draft adds. */
+    /** Returns a subject's state, including this draft's changes. */
     public Head head(String subject) {
         Head here = changed.get(subject);
         return here != null ? here : heads.of(subject);
     }
 
-    /** Gives a message, which has its id, its place on its subject, unless it must wait for its delivery time. It may replace a snapshot. */
+    /**
+     * Assigns a position on its subject to a message that already has an id, and replaces the snapshot if the message
+     * is retained. A message that must wait for its delivery time gets no position yet.
+     */
     public MessageSlot place(MessageSlot slot, Draft draft) {
         boolean snapshot = SubjectHeads.isSnapshot(slot);
         if (!SubjectHeads.isOnSubject(slot) || slot.direct() && !snapshot) {
@@ -71,7 +80,7 @@ public final class DraftSubjects {
         return placed;
     }
 
-    /** Takes a subject's snapshot away; whether there was one. */
+    /** Removes a subject's snapshot, and returns whether there was one. */
     public boolean removeSnapshot(Head head, Removal reason, Draft draft) {
         long msgId = head.snapshotMsgId();
         AckRef ref = new AckRef(VpnState.SNAPSHOTS, state.snapshots().generationOf(msgId), msgId, head.snapshotBytes());
@@ -83,7 +92,10 @@ public final class DraftSubjects {
         return true;
     }
 
-    /** Called after a message is placed. One that deletes the snapshot first replaces it, so an older direct one cannot come back. */
+    /**
+     * Applies a placed message's request to delete the snapshot. The message replaces the snapshot first, so that an
+     * older direct message cannot restore it.
+     */
     public void applyDeletion(Message placed, Draft draft) {
         if (placed.deletesSnapshot()) {
             removeSnapshot(head(placed.topic().text()), Removal.PURGED, draft);

@@ -7,14 +7,14 @@ import io.reprise.broker.model.message.MessageCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message ready to be put into an entry, made by the publisher's thread.
+ * A message that the publisher's thread has encoded for a log entry.
  *
- * @param message what routing reads
- * @param content its stored bytes; also when they were uploaded
- * @param crc32c their checksum
- * @param sizeBytes what quotas count
- * @param upload where its bytes lie already; null if they go into the entry
- * @param uploadOffset where in the upload
+ * @param message the decoded message, for routing
+ * @param content the stored bytes, present even if they were uploaded
+ * @param crc32c the checksum of the content
+ * @param sizeBytes the size that counts towards quotas
+ * @param upload the upload that already holds the content; null if the content goes into the entry
+ * @param uploadOffset the content's offset in the upload
  */
 public record EncodedMessage(
         Message message,
@@ -23,7 +23,7 @@ public record EncodedMessage(
         int sizeBytes,
         @Nullable UploadRef upload,
         int uploadOffset) {
-    /** What a message adds to an entry beside its content: directory, placements. */
+    /** The bytes that a message adds to an entry besides its content: its slot and placements. */
     private static final int OVERHEAD_BYTES = 96;
 
     public static EncodedMessage of(Message message) {
@@ -32,12 +32,12 @@ public record EncodedMessage(
                 message, content, EntryCodec.crc32c(content, 0, content.length), message.sizeBytes(), null, 0);
     }
 
-    /** The same, its bytes uploaded already. */
+    /** Returns a copy that refers to uploaded content. */
     public EncodedMessage uploaded(UploadRef where, int offset) {
         return new EncodedMessage(message, content, crc32c, sizeBytes, where, offset);
     }
 
-    /** About how many bytes it adds to an entry. */
+    /** Estimates the number of bytes that the message adds to an entry. */
     public int entryBytes() {
         return OVERHEAD_BYTES + message.topic().text().length() + (upload == null ? content.length : 0);
     }

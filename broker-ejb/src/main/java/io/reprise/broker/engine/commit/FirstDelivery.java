@@ -9,15 +9,15 @@ import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 
 /**
- * When a message that is placed may first be delivered: not before its sender's delivery time, and not before the endpoint's
- * {@code deliveryDelay} has passed since it came there [spec 1.4, JMS 3.1 §3.4.13]. The committer's.
+ * Computes the earliest delivery time of a new message: the later of the sender's delivery time and the end of the
+ * endpoint's {@code deliveryDelay} [JMS 3.1 §3.4.13]. Used only by the committer thread.
  */
 public final class FirstDelivery {
     private FirstDelivery() {}
 
-    /** Says in the entry that places it how long a message waits, on each endpoint where it does. */
+    /** Records the message's delay on each endpoint where it has one, in the entry that places the message. */
     static void delay(MessageSlot placed, VpnState state, EndpointDirectory directory, Draft draft) {
-        // On a dead message queue nothing waits for what its publisher said.
+        // The sender's delivery time does not apply on a dead message queue.
         boolean dead = placed.deadLetter() != null;
         for (Placement placement : placed.placements()) {
             EndpointConfig endpoint = directory.byId(placement.endpointId());
@@ -32,7 +32,10 @@ public final class FirstDelivery {
         }
     }
 
-    /** Until when a message waits that comes now, milliseconds of the epoch; 0 = it doesn't. */
+    /**
+     * Returns the earliest delivery time of a message that arrives now, in epoch milliseconds, or 0 if it is not
+     * delayed.
+     */
     public static long untilMillis(EndpointSettings settings, long senderDeliveryTimeMillis, long nowMillis) {
         long untilMillis = Math.max(
                 senderDeliveryTimeMillis, nowMillis + settings.deliveryDelay().toMillis());

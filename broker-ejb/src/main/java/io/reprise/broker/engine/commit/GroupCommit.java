@@ -16,7 +16,7 @@ final class GroupCommit {
     /** In a larger entry, the fixed cost of a write no longer matters. */
     private static final int MAX_ENTRY_BYTES = 96 * 1024;
 
-    /** A wait in vain outweighs this many successful ones. */
+    /** An unsuccessful wait outweighs this many successful ones. */
     private static final int MISS_PENALTY = 4;
 
     private static final int MAX_BACKOFF_ENTRIES = 256;

@@ -36,8 +36,9 @@ final class HistoryRange {
     private long missingThroughMsgId;
 
     /**
-     * Reads heads backwards to the age or size limit of the history, to a damaged entry, or to the origin. In a database that was
-     * restored from a backup, the sequences before the origin went on with other messages.
+     * Reads heads backwards to the age or size limit of the history, to a damaged entry, or to the origin. In a
+     * database that was restored from a backup, sequence numbers from before the origin may have been continued by
+     * messages that are lost.
      */
     HistoryRange(VpnStore store, VpnState state, long originCommitNo, VpnSettings settings, long nowMillis) {
         long floor = state.recoveredHistoryFloor();

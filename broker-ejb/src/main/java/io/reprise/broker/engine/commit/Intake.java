@@ -13,15 +13,17 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What waits for the committer [LOG.md L5]: settlements in a lane of their own, served first and bounded by what is in
- * flight; publishes in another, bounded in bytes, so that publishers wait when the database can't keep up; promoted messages in a third,
- * which gives way to these ({@link PromotionLane}). Any thread offers, the committer polls; lock-free queues and a {@link Room} guard it.
+ * The committer's input queues [LOG.md L5]. Settlements are served first, and are bounded only by the deliveries in
+ * flight. Publishes are bounded in bytes ({@link IntakeCapacity}), so that publishers block when the database cannot
+ * keep up. Promoted messages have the lowest priority ({@link PromotionLane}).
+ *
+ * <p>Any thread may offer operations, and only the committer polls them. The queues are lock-free.
  */
 public final class Intake {
     private final Queue<Operation> settlements = new ConcurrentLinkedQueue<>();
     private final Queue<Operation> publishes = new ConcurrentLinkedQueue<>();
     private final PromotionLane promotions;
-    /** Taken by {@link #poll} but put back, as the entry was full. The committer's. */
+    /** Operations that {@link #poll} returned and that must be decided again. Used only by the committer thread. */
     private final ArrayDeque<Operation> putBack = new ArrayDeque<>();
 
     private final AtomicInteger queued = new AtomicInteger();
@@ -30,16 +32,16 @@ public final class Intake {
     private final OperationTimeouts timeouts;
     private final PresentedMarks marks;
     private volatile @Nullable Thread committer;
-    /** It parks, and does not know of a mark that will be due. */
+    /** Whether the committer is parked with no delivery mark pending, so that a new mark must wake it. */
     private volatile boolean resting;
 
     private volatile boolean idle;
     private volatile @Nullable CommitOutcome closedWith;
 
     /**
-     * @param totalKib how much may wait
-     * @param promotionKib how much may wait to be promoted
-     * @param marks what forces an entry when it has waited long enough
+     * @param totalKib the capacity for queued publishes
+     * @param promotionKib the capacity for queued promotions
+     * @param marks the pending delivery marks, which force an entry when they are old enough
      */
     Intake(int totalKib, int promotionKib, PresentedMarks marks, OperationTimeouts timeouts, MemoryBudget memory) {
         this.timeouts = timeouts;
@@ -48,7 +50,7 @@ public final class Intake {
         this.room = new Room(totalKib, memory);
     }
 
-    /** Puts an operation in. A publish waits for room, at most {@code waitMillis}; past that it is rejected. */
+    /** Queues an operation. A publish waits up to {@code waitMillis} for capacity, and is then rejected. */
     public void offer(Operation operation, long waitMillis) {
         operation.timeWith(timeouts);
         if (!room.take(operation, waitMillis)) {
@@ -74,7 +76,9 @@ public final class Intake {
         return group;
     }
 
-    /** Waits briefly for the callers of the last entry, if they are expected to return. The committer only. */
+    /**
+     * Waits briefly for the callers of the last entry, if they are expected to return. Called only by the committer.
+     */
     void awaitCallers() {
         long leftNanos = group.waitNanos();
         long deadlineNanos = System.nanoTime() + leftNanos;
@@ -85,27 +89,30 @@ public final class Intake {
         group.waitEnded();
     }
 
-    /** Puts a message in that may be left out: without room within {@code waitMillis} it is rejected. */
+    /** Queues a direct message for promotion. It is rejected if there is no capacity within {@code waitMillis}. */
     public void offerPromoted(Operation operation, long waitMillis) {
         if (promotions.offer(operation, waitMillis)) {
             CommitOutcome closed = closedWith;
             if (closed != null) {
                 operation.withdraw(closed);
             }
-            // Whoever is first must be known of, too: the committer may rest until something comes.
+            // The first message in the lane also wakes the committer, which may be parked without a timeout.
             if (promotions.isFirst(operation) || promotions.restNanos(System.nanoTime()) <= 0) {
                 wake();
             }
         }
     }
 
-    /** The next promoted message, if the entry may have more of them now; null if not. The committer only. */
+    /**
+     * Returns the next promoted message, or null if there is none or the draft may not take more. Called only by the
+     * committer.
+     */
     @Nullable
     Operation pollPromoted(Draft draft) {
         return promotions.poll(draft, System.nanoTime());
     }
 
-    /** Whether a message to be promoted has room now, if it is small. */
+    /** Returns whether the promotion lane currently has capacity for a small message. */
     public boolean mayPromote() {
         return promotions.hasRoom();
     }
@@ -119,7 +126,10 @@ public final class Intake {
         }
     }
 
-    /** The next operation, taken and the caller's now; null if there is none. The committer only. */
+    /**
+     * Takes the next operation, which then can no longer be withdrawn; null if there is none. Called only by the
+     * committer.
+     */
     @Nullable
     Operation poll() {
         Operation again = putBack.poll();
@@ -146,17 +156,19 @@ public final class Intake {
         }
     }
 
-    /** A taken operation that did not fit: the next {@link #poll} gives it again. The committer only. */
+    /**
+     * Puts back an operation that did not fit, so that the next {@link #poll} returns it. Called only by the committer.
+     */
     void putBack(Operation operation) {
         putBack.addFirst(operation);
     }
 
-    /** A taken operation that had to wait: a {@link #poll} soon gives it again, in turn. The committer only. */
+    /** Requeues an operation that was parked, behind the others that were put back. Called only by the committer. */
     void tryAgain(Operation operation) {
         putBack.addLast(operation);
     }
 
-    /** A delivery began: it is marked in the log if it lasts. Any thread. */
+    /** Registers a presented delivery, which is marked in the log unless it is settled quickly. Thread-safe. */
     public void presented(EngineDelivery delivery) {
         marks.add(delivery);
         Thread thread = committer;
@@ -165,15 +177,15 @@ public final class Intake {
         }
     }
 
-    /** What is presented and not marked is so with the next entry, however young. */
+    /** Makes the next entry mark all unmarked deliveries, however recent they are. */
     void markRegardlessOfAge() {
         marks.regardlessOfAge();
     }
 
     /**
-     * Parks the committer until something is put in, a mark is due, or {@code wake} is called by {@link #close}.
+     * Parks the committer until an operation arrives, a delivery mark is due, or the intake is closed.
      *
-     * @param atMostNanos after which it goes on in any case; {@link Long#MAX_VALUE} for ever
+     * @param maxWaitNanos the maximum wait; {@link Long#MAX_VALUE} for no limit
      */
     void awaitWork(long atMostNanos) {
         long beganNanos = System.nanoTime();
@@ -193,8 +205,8 @@ public final class Intake {
                 interrupted |= Thread.interrupted();
             }
             if (interrupted) {
-                // The server interrupts its threads before it stops the adapter; the drain comes after that [LOG.md
-                // L29].
+                // The server interrupts its threads before it stops the adapter, and the committer must still drain
+                // after that [LOG.md L29].
                 SafeLogger.of(Intake.class).log(System.Logger.Level.DEBUG, "interrupt ignored");
             }
         } finally {
@@ -217,8 +229,8 @@ public final class Intake {
     }
 
     /**
-     * From now on everything offered, and every publish still queued, ends with this outcome. Settlements that are queued are
-     * still served: what was counted or acknowledged before a clean stop is not lost by it.
+     * Completes all queued publishes and all future operations with the given outcome. Queued settlements are still
+     * processed, so that a clean stop loses no acknowledgement or delivery count.
      */
     void close(CommitOutcome outcome) {
         shut(outcome);
@@ -230,7 +242,7 @@ public final class Intake {
         }
     }
 
-    /** Who waits for room waits no more, and finds it closed. */
+    /** Marks the intake as closed, and wakes the threads that wait for capacity. */
     private void shut(CommitOutcome outcome) {
         closedWith = outcome;
         room.open();
@@ -240,17 +252,17 @@ public final class Intake {
         lane.forEach(operation -> operation.withdraw(outcome));
     }
 
-    /** Whether it refuses all further operations. */
+    /** Returns whether the intake rejects all further operations. */
     public boolean isClosed() {
         return closedWith != null;
     }
 
-    /** Whether it is closed and nothing is left to be served. */
+    /** Returns whether the intake is closed and has nothing left to process. */
     boolean isOver() {
         return closedWith != null && putBack.isEmpty() && settlements.isEmpty();
     }
 
-    /** Ends everything that is still queued; nobody serves it any more. */
+    /** Completes all queued operations with the given outcome, after the committer has stopped. */
     void abandon(CommitOutcome outcome) {
         shut(outcome);
         withdrawAll(settlements, outcome);
@@ -258,7 +270,7 @@ public final class Intake {
         promotions.close(outcome);
     }
 
-    /** Operations waiting. */
+    /** Returns the number of queued operations. */
     int size() {
         return queued.get();
     }

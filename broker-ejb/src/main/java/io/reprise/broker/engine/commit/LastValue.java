@@ -10,8 +10,8 @@ import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.state.VpnState;
 
 /**
- * Places messages in a draft, those that wait with their time; on a last-value queue one takes the place of what is there
- * [spec 1.4]. The committer's.
+ * Adds messages to a draft, with their delivery delays. On a last-value queue, the new message replaces the previous
+ * one. Used only by the committer thread.
  */
 public final class LastValue {
     private LastValue() {}

@@ -7,8 +7,9 @@ import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.topic.TopicName;
 
 /**
- * The replay log's room [spec 2.1, LOG.md L17]: what is published takes its place there, and in the same entry the oldest entries go as
- * far as they must. What prepared branches will log counts as used, so that their commit never has to wait. The committer's.
+ * Enforces the replay log's quota [LOG.md L17]. The entry that logs new messages also trims as many of the oldest
+ * entries as necessary. Space reserved by prepared branches counts as used, so that their commit never has to wait.
+ * Used only by the committer thread.
  */
 public final class LogRoom {
     private final VpnState state;
@@ -20,28 +21,28 @@ public final class LogRoom {
         this.directory = directory;
     }
 
-    /** Whether there is room for what a unit would log. */
+    /** Whether a work unit's messages fit into the replay log. */
     public enum Verdict {
-        /** There is, once the oldest entries are gone. */
+        /** They fit, after the oldest entries are trimmed. */
         FITS,
-        /** There will be once this draft is on disk: what it logs itself can go then. */
+        /** They may fit after this draft is stored, because the draft's own messages can then be trimmed. */
         IN_THE_NEXT_ENTRY,
-        /** What is there can't go now. */
+        /** They do not fit, because the used space cannot be freed now. */
         NOT_NOW,
-        /** It is more than the quota. */
+        /** They exceed the whole quota. */
         NEVER
     }
 
-    /** Whether the log takes what is published to this topic. */
+    /** Returns whether the replay log records messages published to this topic. */
     public boolean takes(TopicName topic) {
         ReplayLogConfig log = directory.replayLog();
         return log != null && filter.takes(log, topic);
     }
 
     /**
-     * Whether a unit's messages fit.
+     * Checks whether a work unit's messages fit.
      *
-     * @param unitBytes what it logs; 0 always fits
+     * @param unitBytes the size of the messages to be logged; 0 always fits
      */
     public Verdict verdict(long unitBytes, Draft draft) {
         boolean first = draft.loggedBytes() == 0 && draft.reservedLogBytes() <= 0;
@@ -50,7 +51,7 @@ public final class LogRoom {
         return verdict == Verdict.NOT_NOW && !first ? Verdict.IN_THE_NEXT_ENTRY : verdict;
     }
 
-    /** Whether it would fit into an entry of its own. */
+    /** Checks whether a work unit would fit in an entry of its own. */
     Verdict verdictAlone(long unitBytes) {
         return verdict(unitBytes, state.reservedLogBytes(), true);
     }
@@ -66,13 +67,16 @@ public final class LogRoom {
         return heldBytes + unitBytes <= limitBytes ? Verdict.FITS : Verdict.NOT_NOW;
     }
 
-    /** Whether a message of a branch that is committed still fits, though the quota was lowered since it was prepared. */
+    /**
+     * Returns whether a message of a committing branch still fits. The quota may have been lowered since the branch was
+     * prepared.
+     */
     public boolean fitsReserved(int sizeBytes, Draft draft) {
 
         return directory.replayLog() != null && draft.loggedBytes() + sizeBytes <= quotaBytes();
     }
 
-    /** Has the oldest entries go if the log would be too full with what the draft adds. */
+    /** Trims the oldest entries if the draft would take the log over its trim threshold. */
     void trimFor(Draft draft) {
         if (draft.loggedBytes() == 0 && draft.reservedLogBytes() <= 0) {
             return;
@@ -84,7 +88,7 @@ public final class LogRoom {
         }
     }
 
-    /** Never above 100 %; without a log there is nothing. */
+    /** Checks the invariant that the log never exceeds its quota. Without a replay log, the quota is 0. */
     boolean isWithinQuota() {
         return state.log().sizeBytes() <= quotaBytes();
     }

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something put to the committer, on its way QUEUED → TAKEN → SETTLED [LOG.md L5]. The caller's thread makes and awaits it,
- * the committer takes and settles it; its state is one atomic.
+ * A request to the committer, which moves from QUEUED through TAKEN to SETTLED [LOG.md L5]. The caller's thread creates
+ * it and waits for it, and the committer takes and settles it. State changes are atomic.
  */
 public abstract class Operation implements PendingOutcomeSpi {
     private final AtomicReference<OperationState> state = new AtomicReference<>(OperationState.QUEUED);
@@ -23,7 +23,7 @@ public abstract class Operation implements PendingOutcomeSpi {
     private volatile @Nullable Thread waiter;
     private final List<Listener> listeners = new ArrayList<>(0);
     private @Nullable OperationTimeouts timeouts;
-    /** Until when it may wait for room in the replay log; the committer's. */
+    /** The deadline for waiting for space in the replay log. Used only by the committer thread. */
     private long waitsUntilNanos;
 
     private boolean waits;
@@ -31,25 +31,25 @@ public abstract class Operation implements PendingOutcomeSpi {
     private record Listener(Executor executor, Consumer<CommitOutcome> consumer, boolean timed) {}
 
     /**
-     * @param timeoutMillis how long {@link #await} waits at most
+     * @param timeoutMillis the maximum time that {@link #await} waits
      */
     protected Operation(long timeoutMillis) {
         this.timeoutNanos = timeoutMillis * 1_000_000;
     }
 
     /**
-     * Includes this operation in the draft, or refuses it by settling it. Runs on the committer's thread.
+     * Includes this operation in the draft, or rejects it by settling it. Runs on the committer thread.
      *
-     * @return false, with nothing done, if it has to wait for the next entry
+     * @return false, without any effect, if the operation must wait for the next entry
      */
     protected abstract boolean decide(Draft draft);
 
-    /** About how many bytes it adds to an entry. */
+    /** Estimates the number of bytes that the operation adds to an entry. */
     public int entryBytes() {
         return 64;
     }
 
-    /** What it costs of the intake's bound; 0 for what is not bounded. */
+    /** Returns the intake capacity that the operation uses; 0 if it is exempt from back pressure. */
     protected int intakeKib() {
         return 0;
     }
@@ -59,7 +59,10 @@ public abstract class Operation implements PendingOutcomeSpi {
         return false;
     }
 
-    /** It waits for room in the replay log; from when it did so first, if it does again. The committer's. */
+    /**
+     * Sets the deadline for waiting for space in the replay log. Later calls keep the first deadline. Called only by
+     * the committer.
+     */
     final void waitAtMost(long nanos) {
         if (!waits) {
             waits = true;
@@ -67,17 +70,17 @@ public abstract class Operation implements PendingOutcomeSpi {
         }
     }
 
-    /** How long it may still wait. The committer's. */
+    /** Returns how much longer the operation may wait for space. Called only by the committer. */
     final long waitsForNanos(long nowNanos) {
         return waitsUntilNanos - nowNanos;
     }
 
-    /** The committer takes it; false if it was withdrawn. */
+    /** Takes the operation for the committer. Returns false if it was withdrawn. */
     final boolean take() {
         return state.compareAndSet(OperationState.QUEUED, OperationState.TAKEN);
     }
 
-    /** Withdraws it if it was not taken yet; then nothing of it happens. */
+    /** Cancels the operation with the given outcome. Returns false if it is no longer queued. */
     final boolean withdraw(CommitOutcome instead) {
         if (!state.compareAndSet(OperationState.QUEUED, OperationState.SETTLED)) {
             return false;
@@ -86,22 +89,28 @@ public abstract class Operation implements PendingOutcomeSpi {
         return true;
     }
 
-    /** The committer says how it ended; the first word stands. */
+    /** Completes the operation. Only the first outcome has an effect. */
     public final void settle(CommitOutcome how) {
         if (state.getAndSet(OperationState.SETTLED) != OperationState.SETTLED) {
             finish(how);
         }
     }
 
-    /** Messages that their sender believes accepted, and that are lost as its entry failed; told once. The committer's. */
+    /**
+     * Returns the number of messages that were already confirmed to their sender, and are lost because the entry
+     * failed. Each is reported only once. Called only by the committer.
+     */
     protected int lostMessages() {
         return 0;
     }
 
-    /** What else is to be done when it is settled; on the committer's thread, or the withdrawing one. */
+    /** Called when the operation is settled, on the committer thread or the thread that withdraws it. */
     protected void settled(CommitOutcome how) {}
 
-    /** The draft that it was in is on disk and told, or thrown away; also if it was settled before. On the committer's thread. */
+    /**
+     * Called on the committer thread after the operation's draft was stored or discarded, even if the operation was
+     * settled earlier.
+     */
     protected void over() {}
 
     private void finish(CommitOutcome how) {

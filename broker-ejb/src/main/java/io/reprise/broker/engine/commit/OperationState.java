@@ -3,16 +3,16 @@ package io.reprise.broker.engine.commit;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** How far an operation is [LOG.md L5]; see docs/state-machine.md. */
+/** The state of an operation [LOG.md L5]; see docs/state-machine.md. */
 public enum OperationState {
-    /** Waits for the committer; its caller may still withdraw it. */
+    /** The operation waits for the committer, and its caller may still withdraw it. */
     QUEUED,
-    /** The committer has it: its answer is its outcome, or unknown. */
+    /** The committer has taken the operation. A caller that times out now gets an unknown outcome. */
     TAKEN,
-    /** Its outcome is known. */
+    /** The outcome is known. */
     SETTLED;
 
-    /** Where it may go from here. */
+    /** Returns the legal successor states. */
     public Set<OperationState> next() {
         return switch (this) {
             case QUEUED -> EnumSet.of(TAKEN, SETTLED);

@@ -6,9 +6,9 @@ import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.CommitOutcome.Unknown;
 
-/** Outcomes that are made in more than one place. */
+/** Commit outcomes that several classes use. */
 public final class Outcomes {
-    /** Stored, without a message. */
+    /** The outcome of a successful operation that stored no message. */
     public static final CommitOutcome DONE = new Stored(0, 0);
 
     private Outcomes() {}

@@ -8,9 +8,9 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.OverflowPolicy;
 
 /**
- * How full an endpoint may get. One whose oldest messages go when there is no room takes a new one nevertheless, and they go right
- * after the entry that brings it; as long as they do, it may be over its quota by a bounded amount [spec 1.4, ADR 0009]. The
- * committer's.
+ * Decides how full an endpoint may get. An endpoint that discards its oldest messages accepts new ones even when it is
+ * full, and the oldest are discarded right after the entry is stored. Meanwhile it may exceed its quota by a bounded
+ * amount [ADR 9]. Used only by the committer thread.
  */
 public final class Overflow {
     private final VpnDispatch dispatch;
@@ -20,10 +20,10 @@ public final class Overflow {
     }
 
     /**
-     * Up to how many bytes an endpoint may be filled by one unit. A unit that fits into the quota alone is never refused for what is
-     * there, unless that is over the bound already.
+     * Returns the size up to which one work unit may fill an endpoint. If the endpoint discards its oldest messages, a
+     * unit within the quota is accepted unless the backlog already exceeds the tolerated excess.
      *
-     * @param draftBytes what the draft has added so far, without the unit
+     * @param draftBytes the bytes that the draft has added so far, without this unit
      */
     public long limitBytes(EndpointConfig endpoint, EndpointState on, long draftBytes) {
         long quotaBytes = endpoint.settings().maxSpoolBytes();
@@ -35,7 +35,7 @@ public final class Overflow {
         return isBehind ? quotaBytes : usedBytes + quotaBytes;
     }
 
-    /** A message was admitted: if there is too much now, the oldest are to go once it is on disk. */
+    /** Requests the discarding of the oldest messages if an admitted message takes the endpoint over its quota. */
     public void admitted(EndpointConfig endpoint, EndpointState on, long addedBytes, Draft draft) {
         if (!on.replay().state().holdsBack()
                 && discardsOld(endpoint.settings())

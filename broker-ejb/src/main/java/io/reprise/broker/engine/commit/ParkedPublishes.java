@@ -15,9 +15,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Publishes for which the replay log has no room now, though its oldest entries may go: they wait here, a bounded time, while the
- * committer goes on with everything else [spec 2.1, LOG.md L17]. What a publisher sends after one that waits, waits behind it; those who
- * give no name count as one publisher. A direct message on a subject of one that waits, waits behind it too [LOG.md L28]. The committer's.
+ * Holds publishes for which the replay log has no space, even after trimming. They wait for a limited time while the
+ * committer continues with other work [LOG.md L17].
+ *
+ * <p>Order is preserved: later messages of the same publisher wait behind a parked one, and all publishers without an
+ * id count as one. Direct messages on the subject of a parked message also wait [LOG.md L28]. Used only by the
+ * committer thread.
  */
 public final class ParkedPublishes {
     private static final Key NAMELESS = new Key(false, "");
@@ -29,29 +32,30 @@ public final class ParkedPublishes {
     private final long waitNanos;
     private final long maxBytes;
     private final ArrayDeque<Parked> parked = new ArrayDeque<>();
-    /** How many wait of each publisher, and on each subject. */
+    /** The number of parked operations per publisher and per subject. */
     private final Map<Key, Integer> waiting = new HashMap<>();
 
     private long bytes;
-    /** Messages refused since that was told last. */
+    /** The number of rejected messages that the listener has not been notified of yet. */
     private long refused;
 
-    /** A publisher, or a subject. */
+    /** A publisher id or a subject. */
     private record Key(boolean isSubject, String name) {}
 
     /**
-     * One that waits.
+     * A parked operation.
      *
-     * @param behind it is not tried before what holds one of these and came before it
-     * @param messages that it stores; 0 if it only keeps its place
-     * @param bytes what it counts of what may wait
+     * @param waitsFor the operation is not retried while an earlier one blocks any of these keys
+     * @param blocks the keys on which later operations must wait for this one
+     * @param messages the number of messages that it stores; 0 if it waits only to preserve order
+     * @param bytes the size that counts towards the limit on parked operations
      */
     private record Parked(
             Operation operation, Set<Key> behind, Set<Key> holds, int messages, long logBytes, long bytes) {}
 
     /**
-     * @param waitNanos how long one may wait
-     * @param maxBytes how much may wait
+     * @param waitNanos the maximum time that an operation stays parked
+     * @param maxBytes the maximum total size of the parked operations
      */
     ParkedPublishes(
             LogRoom room,
@@ -68,12 +72,14 @@ public final class ParkedPublishes {
         this.maxBytes = maxBytes;
     }
 
-    /** Whether one waits whose publisher sent these messages too. */
+    /** Returns whether a publisher of these messages already has a parked operation. */
     public boolean isBehindAnother(List<EncodedMessage> messages) {
         return !parked.isEmpty() && !Collections.disjoint(waiting.keySet(), publishers(messages));
     }
 
-    /** Has an operation wait from now on; or on, if it was tried in vain. It is refused if too much waits. */
+    /**
+     * Parks an operation, for the first time or after a failed retry. Rejects it if the size limit would be exceeded.
+     */
     public void park(Operation operation, List<EncodedMessage> messages) {
         if (bytes + operation.entryBytes() > maxBytes) {
             refuse(
@@ -95,7 +101,10 @@ public final class ParkedPublishes {
         add(new Parked(operation, publishers, holds, messages.size(), logBytes, operation.entryBytes()));
     }
 
-    /** Has a direct message wait if a publish on its subject does; whether that is so. It is lost if too much waits. */
+    /**
+     * Parks a direct message if a publish on its subject is parked, and returns whether that is the case. The message
+     * is dropped if the size limit would be exceeded.
+     */
     public boolean parkIfBehind(Operation follow, String topic) {
         Key subject = new Key(true, topic);
         if (!waiting.containsKey(subject)) {
@@ -126,7 +135,7 @@ public final class ParkedPublishes {
         return publishers;
     }
 
-    /** Those that have waited long enough are refused; those for which there is room now are tried again first of all. */
+    /** Rejects the operations that have timed out, and requeues those that now fit, ahead of new operations. */
     void look(long nowNanos) {
         if (parked.isEmpty()) {
             return;
@@ -152,7 +161,7 @@ public final class ParkedPublishes {
         }
     }
 
-    /** One that will never fit any more is tried too: it is refused then. */
+    /** An operation that can never fit is also retried, so that it is rejected. */
     private boolean isToBeTried(Parked next, long taken) {
         return room.verdictAlone(taken + next.logBytes()) == Verdict.FITS
                 || room.verdictAlone(next.logBytes()) == Verdict.NEVER;
@@ -164,7 +173,10 @@ public final class ParkedPublishes {
         one.holds().forEach(key -> waiting.computeIfPresent(key, (same, count) -> count == 1 ? null : count - 1));
     }
 
-    /** How long the committer may rest: 0 if it is to look again at once, {@link Long#MAX_VALUE} if nothing waits. */
+    /**
+     * Returns how long the committer may sleep: 0 if an operation is due now, and {@link Long#MAX_VALUE} if none is
+     * parked.
+     */
     long restNanos(long nowNanos) {
         if (parked.isEmpty()) {
             return Long.MAX_VALUE;
@@ -181,7 +193,7 @@ public final class ParkedPublishes {
         return least;
     }
 
-    /** A unit is more than the log may ever hold, or has waited in vain. */
+    /** Rejects a work unit that exceeds the log's quota or cannot wait any longer. */
     public void refuse(Operation operation, ErrorCode code, int messages, String why) {
         Rejected outcome = new Rejected(
                 code,
@@ -191,13 +203,13 @@ public final class ParkedPublishes {
         operation.settle(outcome);
     }
 
-    /** So many messages were refused as the log has no room. */
+    /** Counts messages that were rejected because the log is full. */
     void refusedOverQuota(int messages) {
         counters.overQuota.add(messages);
         refused += messages;
     }
 
-    /** Tells what was refused, once for each entry. */
+    /** Reports the rejections to the listener. Called once per entry. */
     void tell() {
         if (refused > 0) {
             listener.logOverQuota(refused);
@@ -205,7 +217,7 @@ public final class ParkedPublishes {
         }
     }
 
-    /** Nobody serves them any more. */
+    /** Completes all parked operations with the given outcome, after the committer has stopped. */
     void abandon(CommitOutcome outcome) {
         parked.forEach(each -> each.operation().settle(outcome));
         parked.clear();

@@ -8,13 +8,13 @@ import io.reprise.broker.model.message.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which partition a message belongs to [spec 1.4]: CRC-32C of its key's UTF-8 form, unsigned, modulo their number. Part of what
- * users may rely on: it never changes.
+ * Maps a message to its partition: the unsigned CRC-32C of its key in UTF-8, modulo the partition count. Users may rely
+ * on this function, so it must never change.
  */
 public final class PartitionKey {
     private PartitionKey() {}
 
-    /** The hash of a message's key; null if it has none. */
+    /** Returns the hash of a message's key, or null if it has no key. */
     public static @Nullable Integer hash(Message message) {
         return KeyHash.of(message);
     }
@@ -23,7 +23,7 @@ public final class PartitionKey {
         return Integer.remainderUnsigned(hash, count);
     }
 
-    /** The partition a message has on an endpoint, or has brought there. */
+    /** Returns the partition recorded in a message's placement on an endpoint, or 0 if it has none there. */
     public static int of(MessageSlot slot, long endpointId) {
         for (Placement placement : slot.placements()) {
             if (placement.endpointId() == endpointId) {

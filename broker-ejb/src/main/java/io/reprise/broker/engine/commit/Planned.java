@@ -7,16 +7,15 @@ import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What becomes of one message of a unit. */
+/** The result of routing one message of a work unit. */
 public sealed interface Planned {
     /**
-     * It is stored.
+     * The message will be stored.
      *
-     * @param message the message
-     * @param placements where it goes
-     * @param senderExpirationMillis when its publisher lets it expire; 0 = never
-     * @param publisher its publisher's sequence to mark; null if it has none
-     * @param logged whether the replay log takes it
+     * @param placements the message's destinations
+     * @param senderExpirationMillis the expiry time set by the publisher; 0 for never
+     * @param publisher the publisher sequence number to record; null if there is none
+     * @param logged whether the message is added to the replay log
      */
     record Accepted(
             EncodedMessage message,
@@ -26,12 +25,12 @@ public sealed interface Planned {
             boolean logged)
             implements Planned {}
 
-    /** It was accepted before: acknowledged and dropped. */
+    /** The message was accepted before. It is acknowledged and dropped. */
     record Duplicate(EncodedMessage message) implements Planned {}
 
-    /** The replay log has no room for its unit, which waits. */
+    /** The replay log has no space for the message's work unit, which must wait. */
     record NoRoom(Verdict verdict, long unitBytes) implements Planned {}
 
-    /** It is refused to its publisher, and with it the whole unit. */
+    /** The message is rejected, and so is its whole work unit. */
     record Refused(Rejected outcome) implements Planned {}
 }

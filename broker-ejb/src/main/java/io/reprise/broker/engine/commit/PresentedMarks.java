@@ -6,9 +6,9 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Deliveries that began and are not marked in the log yet [LOG.md L24]. Most are settled before their turn comes and cost
- * nothing; the others travel with the next entry, and force one when they are old. Sessions put them in, the
- * committer takes them out; a concurrent queue guards them.
+ * Presented deliveries that are not yet marked in the log. A mark makes the attempt count after a crash [LOG.md L24].
+ * Most deliveries are settled first, and need no mark. The others are marked in the next entry, and force an entry when
+ * they are old enough. Sessions add to the concurrent queue, and the committer removes from it.
  */
 final class PresentedMarks {
     private final long leastAgeNanos;
@@ -17,8 +17,8 @@ final class PresentedMarks {
     private final Queue<EngineDelivery> waiting = new ConcurrentLinkedQueue<>();
 
     /**
-     * @param leastAge younger ones wait: a listener that is this fast settles them first
-     * @param forcedAfter one of this age has an entry written for it alone
+     * @param minAge younger deliveries are not marked, because a fast listener settles them first
+     * @param forcedAfter the age at which an entry is written just for the mark
      */
     PresentedMarks(Duration leastAge, Duration forcedAfter) {
         this.leastAgeNanos = leastAge.toNanos();
@@ -29,7 +29,7 @@ final class PresentedMarks {
         waiting.add(delivery);
     }
 
-    /** Puts the marks that are old enough into the draft. The committer. */
+    /** Adds the marks that are old enough to the draft. Called only by the committer. */
     void into(Draft draft, long nowNanos) {
         EngineDelivery oldest = waiting.peek();
         while (oldest != null && isOldEnough(oldest, nowNanos)) {
@@ -45,12 +45,12 @@ final class PresentedMarks {
         return regardlessOfAge || nowNanos - delivery.presentedNanos() >= leastAgeNanos;
     }
 
-    /** From now on the next entry marks them all: nobody will settle them any more. */
+    /** Makes the next entry mark all deliveries. Used at shutdown, when they will no longer be settled. */
     void regardlessOfAge() {
         regardlessOfAge = true;
     }
 
-    /** The draft could not be written: its marks wait for the next. The committer. */
+    /** Queues the marks of a failed draft for the next entry. Called only by the committer. */
     void again(Draft failed) {
         failed.marked().forEach(delivery -> {
             delivery.notMarked();
@@ -62,7 +62,10 @@ final class PresentedMarks {
         return waiting.isEmpty();
     }
 
-    /** How long until a mark forces an entry, nanoseconds; {@link Long#MAX_VALUE} if none waits. The committer. */
+    /**
+     * Returns the time until a mark forces an entry, or {@link Long#MAX_VALUE} if none is pending. Called only by the
+     * committer.
+     */
     long forcedInNanos(long nowNanos) {
         EngineDelivery oldest = waiting.peek();
         while (oldest != null && !oldest.isPresented()) {

@@ -8,30 +8,34 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Direct messages on their way to endpoints and the replay log [spec 1.5]: bounded, and giving way to guaranteed traffic. While there is
- * some, a few of them travel with each of its entries, and none has an entry of its own that others would wait for. Any thread offers,
- * the committer polls; a lock-free queue and a {@link Room} guard it.
+ * A bounded, low-priority queue of direct messages to be stored for endpoints and the replay log. While guaranteed
+ * messages are being published, a few promoted messages join each of their entries, and get no entry of their own that
+ * would delay them. Any thread may offer, and only the committer polls. The queue is lock-free, and an {@link
+ * IntakeCapacity} bounds it.
  */
 final class PromotionLane {
-    /** So much of them travels in an entry with guaranteed messages. */
+    /** The limit for promoted messages in an entry that they share with guaranteed messages. */
     private static final int ASIDE_BYTES = 32 * 1024;
 
-    /** So much of them is in an entry of their own: it is written soon, if somebody comes meanwhile. */
+    /**
+     * The limit for promoted messages in an entry of their own. It keeps the write short, in case a guaranteed message
+     * arrives meanwhile.
+     */
     private static final int ALONE_BYTES = 256 * 1024;
 
-    /** So long after the last guaranteed publish they have no entry of their own. */
+    /** For this long after a guaranteed publish, promoted messages get no entry of their own. */
     private static final long GIVE_WAY_NANOS = 20_000_000;
 
     private final Queue<Operation> waiting = new ConcurrentLinkedQueue<>();
     private final Room room;
-    /** From when on they may have an entry of their own; written by the committer. */
+    /** The time from which promoted messages may have an entry of their own. Written by the committer. */
     private volatile long aloneFromNanos = System.nanoTime();
 
     PromotionLane(int totalKib, MemoryBudget memory) {
         this.room = new Room(totalKib, memory);
     }
 
-    /** Puts one in; without room within {@code waitMillis} it is rejected, and false told. */
+    /** Queues an operation. If there is no capacity within {@code waitMillis}, rejects it and returns false. */
     boolean offer(Operation operation, long waitMillis) {
         if (!room.take(operation, waitMillis)) {
             operation.withdraw(new CommitOutcome.Rejected(
@@ -42,7 +46,7 @@ final class PromotionLane {
         return true;
     }
 
-    /** Whether none waits before it; asked by who put it in. */
+    /** Returns whether the operation is at the head of the queue. Called by the thread that offered it. */
     boolean isFirst(Operation operation) {
         return waiting.peek() == operation;
     }
@@ -51,17 +55,23 @@ final class PromotionLane {
         return room.isLeft();
     }
 
-    /** A guaranteed message is being stored. The committer's. */
+    /** Records that a guaranteed message is being stored. Called only by the committer. */
     void giveWay(long nowNanos) {
         aloneFromNanos = nowNanos + GIVE_WAY_NANOS;
     }
 
-    /** How long the committer need not be woken for what waits; {@link Long#MAX_VALUE} if nothing does. */
+    /**
+     * Returns how long the committer may sleep before it must serve this lane; {@link Long#MAX_VALUE} if the lane is
+     * empty.
+     */
     long restNanos(long nowNanos) {
         return waiting.isEmpty() ? Long.MAX_VALUE : aloneFromNanos - nowNanos;
     }
 
-    /** The next one, taken, if the draft may have more of them; null if not. The committer's. */
+    /**
+     * Takes the next operation, or returns null if there is none or the draft may not take more. Called only by the
+     * committer.
+     */
     @Nullable
     Operation poll(Draft draft, long nowNanos) {
         boolean alone = aloneFromNanos - nowNanos <= 0;
@@ -81,7 +91,7 @@ final class PromotionLane {
         return null;
     }
 
-    /** What waits ends like this, and who waits for room waits no more. */
+    /** Completes the queued operations with the given outcome, and wakes the threads that wait for capacity. */
     void close(CommitOutcome outcome) {
         room.open();
         waiting.forEach(operation -> operation.withdraw(outcome));

@@ -7,16 +7,19 @@ import io.reprise.broker.engine.state.LoggedIndex.Cut;
 import io.reprise.broker.engine.state.VpnState;
 import java.util.List;
 
-/** What is to leave the replay log, as effects [spec 2.1, LOG.md L17]. The committer's thread. */
+/** Builds the effects that trim the replay log [LOG.md L17]. Used only by the committer thread. */
 public final class ReplayLogTrim {
     private ReplayLogTrim() {}
 
-    /** So full a log may be before its oldest entries go. */
+    /** Returns the log size above which the oldest entries are trimmed. */
     static long lineBytes(long quotaBytes) {
         return quotaBytes - quotaBytes / 10;
     }
 
-    /** The oldest entries, so that with what prepared branches will log it is as full as a log of this quota may be; nothing, if it is. */
+    /**
+     * Returns the effects that trim the log to the threshold of a quota, counting the space reserved by prepared
+     * branches. Empty if the log is within the threshold.
+     */
     public static List<Effect> toQuota(VpnState state, long quotaBytes) {
         long used = state.log().sizeBytes() + state.reservedLogBytes();
         long tooMuch = used - lineBytes(quotaBytes);
@@ -25,7 +28,7 @@ public final class ReplayLogTrim {
                 : effects(state.log(), state.entries().logged().oldest(tooMuch));
     }
 
-    /** All that the log holds: it is deleted. */
+    /** Returns the effects that empty the log, for its deletion. */
     public static List<Effect> everything(VpnState state) {
         LogTotals log = state.log();
         return effects(log, new Cut(state.lastMsgId(), log.messages(), log.sizeBytes()));

@@ -6,9 +6,11 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** How much may wait in a lane of the intake, KiB. Any thread takes of it, the committer gives back; a semaphore guards it. */
+/**
+ * The capacity of one intake queue, as a semaphore of KiB. Any thread acquires capacity, and the committer releases it.
+ */
 final class Room {
-    /** A lane may hold this much however much the other VPNs have queued. */
+    /** A queue may hold this many bytes regardless of what other VPNs have queued. */
     private static final long GUARANTEED_BYTES = 1 << 20;
 
     private static final long BUDGET_POLL_MILLIS = 5;
@@ -30,7 +32,7 @@ final class Room {
         return totalKib;
     }
 
-    /** Whether any is left. */
+    /** Returns whether any capacity is left. */
     boolean isLeft() {
         return leftKib.availablePermits() > 0 && !isOverBudget();
     }
@@ -40,8 +42,9 @@ final class Room {
     }
 
     /**
-     * Takes what an operation costs, all there is if it costs more; false if that is not there within {@code waitMillis}, 0 for at once.
-     * Interrupts don't break off the wait, and are restored [LOG.md L29].
+     * Acquires the capacity for an operation, or the whole capacity if the operation is larger. Returns false if it is
+     * not available within {@code waitMillis}, which may be 0. Interrupts do not end the wait, and are restored
+     * afterwards [LOG.md L29].
      */
     boolean take(Operation operation, long waitMillis) {
         int kib = kib(operation);
@@ -79,14 +82,14 @@ final class Room {
         }
     }
 
-    /** An operation waits no more. */
+    /** Releases the capacity of an operation that has left the queue. */
     void giveBack(Operation operation) {
         int kib = kib(operation);
         leftKib.release(kib);
         account.release(kib * 1024L);
     }
 
-    /** From now on there is room for all: who waits finds the lane closed. */
+    /** Lifts the limit, so that waiting threads continue and find the queue closed. */
     void open() {
         if (opened.compareAndSet(false, true)) {
             account.close();

@@ -11,41 +11,44 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Where the numbering of each subject stands, and which message is its snapshot on disk [spec 3, LOG.md L28]. No part of the fold: what it
- * has forgotten, or could not recover, begins anew with an epoch of its own, which is the id of its first message. The committer's, and
- * before it the recovery's.
+ * Tracks the latest sequence number and the stored snapshot of each subject [LOG.md L28]. This is not part of the
+ * checkpointed state. A subject that was evicted or could not be recovered starts a new epoch, which is the id of its
+ * next message. Used only by recovery, and then by the committer thread.
  */
 public final class SubjectHeads {
-    /** So many without a snapshot are remembered: whoever puts ids into topics makes any number of subjects. */
+    /**
+     * Limits the subjects without a snapshot, because publishers that put ids into topics create an unbounded number.
+     */
     private static final int MAX_WITHOUT_SNAPSHOT = 200_000;
 
     final DelayedQuota delayed = new DelayedQuota();
 
     private final Map<String, Head> withSnapshot = new HashMap<>();
-    /** The longest ago published to first. */
+    /** In least-recently-used order. */
     private final LinkedHashMap<String, Head> withoutSnapshot = new LinkedHashMap<>(16, 0.75f, true);
 
     /**
-     * A subject.
+     * The state of one subject.
      *
-     * @param position its newest guaranteed message; {@code NONE} if none is known
-     * @param positionMillis when that was taken in, milliseconds of the epoch
-     * @param snapshotMsgId its newest retained message, 0 if none; it may be gone from {@link VpnState#snapshots}
-     * @param snapshotBytes the size of that
-     * @param retainedMsgId the newest guaranteed one that was retained, 0 if none is known: what is direct and older doesn't replace it
+     * @param position the position of its newest guaranteed message; {@code NONE} if unknown
+     * @param positionMillis the spooled time of that message, in epoch milliseconds
+     * @param snapshotMsgId its newest retained message, or 0; it may have been removed from {@link VpnState#snapshots}
+     * @param snapshotBytes the size of that retained message
+     * @param retainedMsgId its newest retained guaranteed message, or 0 if unknown; an older direct message does not
+     *     replace it
      */
     public record Head(
             SubjectPosition position, long positionMillis, long snapshotMsgId, int snapshotBytes, long retainedMsgId) {
         static final Head UNKNOWN = new Head(SubjectPosition.NONE, 0, 0, 0, 0);
 
-        /** The position of the next guaranteed message, which has this id. */
+        /** Returns the position of the next guaranteed message, which has the given id. */
         SubjectPosition next(long msgId) {
             return position.epoch() == 0
                     ? new SubjectPosition(msgId, 1)
                     : new SubjectPosition(position.epoch(), position.seq() + 1);
         }
 
-        /** After this message, which has its id and position. */
+        /** Returns the state after a message that already has its id and position. */
         Head after(MessageSlot slot) {
             boolean snapshot = isSnapshot(slot);
             return new Head(
@@ -57,17 +60,20 @@ public final class SubjectHeads {
         }
     }
 
-    /** Whether what is published there is on a subject: what is sent to a queue is not. */
+    /** Returns whether a topic is a subject. The topics that address queues are not. */
     public static boolean isSubject(String topic) {
         return !topic.startsWith(TopicName.QUEUE_PREFIX);
     }
 
-    /** Whether a message is on a subject in its own right: not sent to a queue, moved, copied or still delayed. */
+    /**
+     * Returns whether a message belongs to a subject: it was not sent to a queue, moved or copied, and is not still
+     * delayed.
+     */
     public static boolean isOnSubject(MessageSlot slot) {
         return slot.alias() == null && isSubject(slot.topic()) && !DelayedSlots.isDelayed(slot);
     }
 
-    /** Whether a message is placed as its subject's snapshot. */
+    /** Returns whether a message is stored as its subject's snapshot. */
     public static boolean isSnapshot(MessageSlot slot) {
         return DelayedSlots.isSnapshot(slot);
     }
@@ -89,7 +95,7 @@ public final class SubjectHeads {
         }
     }
 
-    /** An entry is on disk. */
+    /** Updates the subjects from an entry that has been stored. */
     void committed(EntryHead head) {
         delayed.committed(head);
         for (MessageSlot slot : head.messages()) {
@@ -100,9 +106,10 @@ public final class SubjectHeads {
     }
 
     /**
-     * A message that was there before, in the order of ids.
+     * Restores a message during recovery. Messages must be passed in id order.
      *
-     * @param isNewest whether all later ones of its subject are told too: else its position is not the last one, perhaps
+     * @param isInHistoryRange whether all later messages of its subject are passed too; otherwise its position may not
+     *     be the latest, and is ignored
      */
     void recovered(MessageSlot slot, boolean isSnapshot, boolean isNewest) {
         Head known = of(slot.topic());
@@ -117,11 +124,11 @@ public final class SubjectHeads {
                         isSnapshot ? next.retainedMsgId() : known.retainedMsgId()));
     }
 
-    /** Forgets subjects that have no snapshot and were not published to since then, milliseconds of the epoch. */
+    /** Evicts the subjects that have no snapshot and no message since the given time, in epoch milliseconds. */
     void forgetOlderThan(long millis, VpnState state) {
         withoutSnapshot.values().removeIf(head -> head.positionMillis() < millis);
         if (withSnapshot.size() + delayed.messages() == state.snapshots().messages()) {
-            return; // each still has its snapshot
+            return; // no snapshot has been removed
         }
         withSnapshot
                 .values()

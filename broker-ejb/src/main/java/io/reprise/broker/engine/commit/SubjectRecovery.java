@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads back, by heads, what subjects had: the snapshots, wherever they lie, and the newest messages, from the {@link HistoryRange}
- * [LOG.md L28]. Before anyone is served; on the recovering thread.
+ * Rebuilds the state of subjects from entry heads: all snapshots, and the newest messages from the {@link HistoryRange}
+ * [LOG.md L28]. Runs on the recovery thread, before the VPN serves clients.
  */
 final class SubjectRecovery {
     private static final System.Logger LOG = SafeLogger.of(SubjectRecovery.class);
@@ -32,7 +32,9 @@ final class SubjectRecovery {
     private final LiveFeed live;
     private final long originCommitNo;
 
-    /** @param originCommitNo the entry that the VPN's origin began with */
+    /**
+     * @param originCommitNo the first entry of the VPN's current origin
+     */
     SubjectRecovery(VpnStore store, VpnState state, SubjectHeads heads, LiveFeed live, long originCommitNo) {
         this.store = store;
         this.state = state;
@@ -41,7 +43,7 @@ final class SubjectRecovery {
         this.originCommitNo = originCommitNo;
     }
 
-    /** Tells heads and live side what was there, in the order of ids. */
+    /** Passes the stored messages to the subject heads and the live feed, in id order. */
     void run(VpnSettings settings, long nowMillis) {
         HistoryRange range = new HistoryRange(store, state, originCommitNo, settings, nowMillis);
         long from = range.fromCommitNo();
@@ -71,7 +73,7 @@ final class SubjectRecovery {
         }
     }
 
-    /** Snapshots in entries before; how many. */
+    /** Restores the snapshots stored before the given entry, and returns their number. */
     private long scattered(long beforeCommitNo) {
         Set<Long> sorted = new TreeSet<>();
         state.snapshots().forEach((lane, msgId) -> {
@@ -92,7 +94,7 @@ final class SubjectRecovery {
         return told[0];
     }
 
-    /** How many of its messages are snapshots. */
+    /** Restores the messages of an entry, and returns how many of them are snapshots. */
     private int tell(LogEntry entry, long keptAfterMsgId) {
         EntryHead head = head(entry);
         int snapshots = 0;

@@ -41,8 +41,9 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
- * The running core of a VPN in one ownership: state, routing, delivery and the committer, and the ways to put something to
- * it. Thread-safe. Made from a recovered state; of no use once its committer has ended.
+ * The running engine of a VPN during one ownership epoch: its state, routing, delivery and committer, with the methods
+ * that submit work to the committer. It is created from a recovered state, and is unusable once its committer has
+ * stopped. Thread-safe.
  */
 public final class VpnCore {
     private final VpnStore store;
@@ -120,7 +121,7 @@ public final class VpnCore {
                 parked);
     }
 
-    /** Runs the committer on this thread until {@link #close}, or until it can't go on; how it ended. */
+    /** Runs the committer on the calling thread until {@link #close} or a fatal error, and returns why it stopped. */
     public CoreEnd run() {
         try {
             committer.run();
@@ -130,7 +131,9 @@ public final class VpnCore {
         return committer.end();
     }
 
-    /** Ends the committer after the entry it is writing; what still waits is rejected. */
+    /**
+     * Stops the committer after the queued settlements. Queued publishes and later operations get the given outcome.
+     */
     public void close(CommitOutcome outcome) {
         intake.close(outcome);
     }
@@ -142,7 +145,7 @@ public final class VpnCore {
         return account;
     }
 
-    /** Gives the caches' memory back, once the committer has ended. */
+    /** Releases the caches' memory, after the committer has stopped. */
     public void releaseMemory() {
         reader.close();
         caches.forEach(MemoryAccount::close);
@@ -160,7 +163,7 @@ public final class VpnCore {
         return routing;
     }
 
-    /** Which entries the log holds; any thread. */
+    /** Returns the index of the log's entries, which any thread may read. */
     public EntryIndex entries() {
         return state.entries();
     }
@@ -225,7 +228,11 @@ public final class VpnCore {
         return endpoint;
     }
 
-    /** @throws BrokerException {@code NOT_FOUND} */
+    /**
+     * Returns the dispatcher of an endpoint.
+     *
+     * @throws BrokerException {@code NOT_FOUND} if the endpoint has been deleted
+     */
     public EndpointDispatch dispatchOf(EndpointConfig endpoint) {
         EndpointDispatch found = dispatch.endpoint(endpoint.id());
         if (found == null) {
@@ -234,28 +241,31 @@ public final class VpnCore {
         return found;
     }
 
-    /** The state's figures after the last entry, at once, whatever the committer does. */
+    /** Returns a summary of the VPN as of the last entry, without waiting for the committer. */
     public VpnFigures figures() {
         return committer.figures();
     }
 
-    /** For how long the committer has been at what it is doing; zero while it rests. Any thread, at once. */
+    /** Returns how long the committer has been working on the current entry, or zero if it is idle. Never blocks. */
     public Duration committerBusy() {
         return Duration.ofNanos(committer.busyNanos());
     }
 
-    /** Operations waiting for the committer. */
+    /** Returns the number of operations that are queued for the committer. */
     public int waitingOperations() {
         return intake.size();
     }
 
-    /** Puts a change of configuration in; {@code planner} runs on the committer's thread. */
+    /** Queues a configuration change. The {@code planner} runs on the committer thread. */
     public PendingOutcome configure(Function<VpnState, ConfigurationPlan> planner) {
         return offer(
                 new ConfigurationOperation(planner, settings.publishTimeout().toMillis()));
     }
 
-    /** Says who hears of what is committed, and tells it what was there before; before the committer runs. Blocks for the database. */
+    /**
+     * Restores the stored subjects into a live feed, and registers it for new entries. Must be called before the
+     * committer runs. Reads from the database.
+     */
     public void onLive(LiveFeed told) {
         new SubjectRecovery(store, state, heads, told, directory.vpn().row().originCommitNo())
                 .run(directory.vpn().settings(), clock.millis());
@@ -264,9 +274,10 @@ public final class VpnCore {
     }
 
     /**
-     * From which entry on all are kept whole, because live subscribers may still read them.
+     * Returns the first entry that must not be reclaimed or compacted, because recovery or live subscribers may read
+     * it.
      *
-     * @param tailFrom from where on they are in any case
+     * @param tailFrom the first entry that recovery needs
      */
     public long keptFrom(long tailFrom) {
         long msgId = live.keptFromMsgId();
@@ -283,7 +294,10 @@ public final class VpnCore {
         return state.uploads();
     }
 
-    /** Forgets the numbering of subjects without a snapshot that were last published to before then; it begins anew. */
+    /**
+     * Evicts the subjects that have no snapshot and no message since the given time. Their sequence numbers restart in
+     * a new epoch.
+     */
     public void forgetSubjectsOlderThan(long millis) {
         atBoundary(vpn -> {
             heads.forgetOlderThan(millis, vpn);
@@ -291,27 +305,30 @@ public final class VpnCore {
         });
     }
 
-    /** Where it is said who keeps replays going. */
+    /** Returns the hook through which delivery wakes the replay feeders. */
     public ReplayLink replays() {
         return replays;
     }
 
-    /** Notes in the log that everything is settled before it is closed: nothing will be suspect then [LOG.md L24]. */
+    /**
+     * Records a clean shutdown with all deliveries settled, so that no message is suspect after the restart [LOG.md
+     * L24].
+     */
     public PendingOutcome quiesced() {
         return write(draft -> draft.effect(new Quiesced()));
     }
 
-    /** The end comes though deliveries are not settled: they count. */
+    /** Marks the unsettled deliveries in the log before a shutdown, so that they count as attempts. */
     public PendingOutcome leftUnsettled() {
         intake.markRegardlessOfAge();
         return write(draft -> {});
     }
 
     /**
-     * Has something read or copied of the state between two entries, and waits for it.
+     * Runs a task on the committer thread between two entries, and waits for its result.
      *
-     * @param task short, and our own code; gets the state
-     * @throws io.reprise.broker.model.error.BrokerException if the committer has ended
+     * @param task reads or copies the state; it must be short, and must not run application code
+     * @throws io.reprise.broker.model.error.BrokerException if the committer has stopped
      */
     public <T> T atBoundary(Function<VpnState, T> task) {
         BoundaryTask.Result<T> result = new BoundaryTask.Result<>(() -> task.apply(state));
@@ -329,23 +346,26 @@ public final class VpnCore {
         }
     }
 
-    /** Like {@link #atBoundary} without the wait. */
+    /** Like {@link #callOnCommitter}, but does not wait. */
     public PendingOutcome startAtBoundary(Consumer<VpnState> task) {
         return offer(new BoundaryTask(() -> task.accept(state), timeoutMillis()));
     }
 
-    /** Queues an operation for the committer, waiting for room in the intake if it needs any. */
+    /** Queues an operation for the committer. A publish may block until the intake has capacity. */
     public <O extends Operation> O offer(O operation) {
         intake.offer(operation, timeoutMillis());
         return operation;
     }
 
-    /** Queues a decision that follows the contract of {@link Operation#decide} and adds about so many bytes to an entry. */
+    /**
+     * Queues a decision that follows the contract of {@link Operation#decide} and adds about {@code entryBytes} to an
+     * entry.
+     */
     public PendingOutcome decide(int entryBytes, BiPredicate<Operation, Draft> decision) {
         return offer(new DecidedOperation(64 + entryBytes, decision, timeoutMillis()));
     }
 
-    /** Queues a change that cannot be refused. The outcome carries the number of messages that the change returns. */
+    /** Queues a change that cannot be rejected. The outcome carries the number of messages that the change returns. */
     public PendingOutcome count(int entryBytes, ToIntFunction<Draft> change) {
         return decide(entryBytes, (operation, draft) -> {
             draft.include(operation, new Stored(0, change.applyAsInt(draft)));
@@ -353,7 +373,7 @@ public final class VpnCore {
         });
     }
 
-    /** Queues a small change that cannot be refused. */
+    /** Queues a small change that cannot be rejected. */
     public PendingOutcome write(Consumer<Draft> change) {
         return count(0, draft -> {
             change.accept(draft);

@@ -1,4 +1,4 @@
-/** The committer: the one that decides, writes and applies, and what is put to it. */
+/** The committer, which decides, writes and applies log entries, and the operations that are submitted to it. */
 @NullMarked
 package io.reprise.broker.engine.commit;
 

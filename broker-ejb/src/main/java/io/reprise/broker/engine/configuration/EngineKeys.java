@@ -7,7 +7,7 @@ import io.reprise.broker.model.settings.AttributeType;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import java.util.regex.Pattern;
 
-/** Everything an operator may set of the engine; {@code docs/configuration.md} comes from here. */
+/** Declares the engine's configuration properties. {@code docs/configuration.md} is generated from them. */
 public final class EngineKeys {
     static final AttributeList ALL = new AttributeList("broker");
 

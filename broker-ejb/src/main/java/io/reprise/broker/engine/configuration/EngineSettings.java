@@ -5,19 +5,19 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /**
- * An engine's measures.
+ * The engine's settings.
  *
- * @param node this server's name, told to whom finds it a live owner
- * @param publishTimeout how long a publish waits for its outcome [spec 1.5]
- * @param intakeKib how much may wait to be stored, KiB for each VPN
- * @param promotionKib how much of direct messages may wait to be promoted, KiB for each VPN [spec 1.5]
- * @param cacheBytes how much of the log is kept in memory for reading, for each VPN
- * @param checkpointInterval how often differences are written to the checkpoint
- * @param dutyInterval how often expiry, reclaiming and ownership are looked after
- * @param leastMarkAge how long a delivery lasts before the next entry marks it
- * @param forcedMarkAge how long it lasts before an entry is written for its mark alone
- * @param snapshotFlushInterval how often retained direct messages are stored as snapshots [spec 3.1]
- * @param replayLogWait how long a publish waits for room in the replay log [spec 2.1]
+ * @param node this server's name, which is reported to other servers that find it owning a VPN
+ * @param publishTimeout how long a publish waits for its outcome
+ * @param intakeKib the capacity for queued publishes, per VPN
+ * @param promotionKib the capacity for direct messages that wait for promotion, per VPN
+ * @param cacheBytes the size of the read cache, per VPN
+ * @param checkpointInterval the interval between checkpoints
+ * @param backgroundTaskInterval the interval of the expiry, reclaim and ownership tasks
+ * @param leastMarkAge the age at which an unsettled delivery is recorded in the next entry
+ * @param forcedMarkAge the age at which an entry is written just to record an unsettled delivery
+ * @param replayLogWait how long a publish waits for space in the replay log
+ * @param snapshotFlushInterval the interval at which retained direct messages are stored as snapshots
  * @param maxPublisherIds how many publisher ids each VPN keeps; 0 keeps all
  * @param memoryBytes the memory budget of the broker; 0 derives it from the heap
  */
@@ -37,12 +37,10 @@ public record EngineSettings(
         long memoryBytes) {
     private static final long MIB = 1 << 20;
 
-    /** What holds unless somebody says otherwise. */
     public static EngineSettings defaults(String node) {
         return from(Configuration.defaults(), node);
     }
 
-    /** As configured. */
     public static EngineSettings from(Configuration configuration, String node) {
         return new EngineSettings(
                 node,

@@ -1,4 +1,4 @@
-/** What an operator may set, declared once. */
+/** The engine's configuration properties and their values. */
 @NullMarked
 package io.reprise.broker.engine.configuration;
 

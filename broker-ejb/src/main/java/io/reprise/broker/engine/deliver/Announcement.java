@@ -3,10 +3,10 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.log.AckRef;
 
 /**
- * What must be in the log before a message is presented: that it was so, or that deliveries come as far as to it [LOG.md L24].
+ * A log record that must be stored before a message is presented. It marks the delivery attempt, or only advances the
+ * delivery horizon to the message [LOG.md L24].
  *
- * @param ref the message
- * @param attempt the number of the delivery, to be marked; 0 if only the horizon moves
- * @param priority the message's, by which horizons are kept
+ * @param attempt the number of the attempt to mark; 0 to advance only the horizon
+ * @param priority the message's priority, which selects the horizon
  */
 public record Announcement(AckRef ref, int attempt, int priority) {}

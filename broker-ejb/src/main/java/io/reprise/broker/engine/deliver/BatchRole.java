@@ -2,16 +2,19 @@ package io.reprise.broker.engine.deliver;
 
 /** How a delivery relates to the others in its transaction. See ADR 31. */
 enum BatchRole {
-    /** Its consumer does not use batches. */
+    /** The consumer does not use batches. */
     NONE,
-    /** It may have failed before, so it has its transaction to itself. */
+    /** The message may have failed before, so it gets a transaction of its own. */
     RETRY,
-    /** No other delivery has joined it yet, so a failure is its own. */
+    /** The only delivery of its batch so far, so a failure is attributed to it. */
     FIRST,
-    /** One of several. A failure cannot be attributed to it. */
+    /** One of several deliveries in a batch. A failure cannot be attributed to it. */
     MEMBER;
 
-    /** Whether more deliveries may join it. If so it is never marked in the log, because a crash counts marked deliveries. */
+    /**
+     * Returns whether more deliveries may join the batch. Such a delivery is never marked in the log, because marked
+     * deliveries count as attempts after a crash.
+     */
     boolean isShareable() {
         return this == FIRST || this == MEMBER;
     }

@@ -5,11 +5,12 @@ import io.reprise.broker.engine.log.Lanes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the order of a key on a partitioned queue while one of its messages waits for redelivery or is held by a prepared transaction
- * [ADR 10]. That message starts a line, and later messages of the key join it as sessions read them. They are parked, so that other
- * keys continue, and are offered again one at a time. The first message of a line is never parked.
+ * Keeps the order of a key on a partitioned queue while one of its messages waits for redelivery or is held by a
+ * prepared transaction [ADR 10]. That message starts a queue for its key, and later messages of the key join it as
+ * sessions read them. They are parked, so that other keys continue, and are offered again one at a time. The first
+ * message of a key queue is never parked.
  *
- * <p>Holds at most two packed rows per message on the queue, and is rebuilt after a restart. Guarded by the {@link DispatchMonitor}.
+ * <p>Holds at most two packed rows per message, and is rebuilt after a restart. Guarded by the {@link DispatchMonitor}.
  */
 final class BlockedKeys {
     private static final long BEFORE_ALL = -1;
@@ -20,10 +21,10 @@ final class BlockedKeys {
     /** Partition and id of messages that block their key. The key is in the body, and is read only when the partition is served. */
     private final PackedTable unidentified = new PackedTable(2);
 
-    /** Line, rank of the priority and id, so that each line is in delivery order. */
+    /** Rows of key queue, priority rank and message id, so that each key queue is in delivery order. */
     private final PackedTable lines = new PackedTable(3);
 
-    /** Id, then line and rank. */
+    /** Rows of message id, key queue and priority rank. */
     private final PackedTable byId = new PackedTable(1);
 
     BlockedKeys(Partitions partitions, FreeMessages free) {
@@ -53,7 +54,10 @@ final class BlockedKeys {
         }
     }
 
-    /** Whether a claimed message may be delivered now. If not, it has joined its key's line, and the caller must park it. */
+    /**
+     * Returns whether a claimed message may be delivered now. If not, it has joined its key's queue, and the caller
+     * must park it.
+     */
     boolean admit(long claimedMsgId, int keyHash) {
         if (lines.isEmpty()) {
             return true;
@@ -67,7 +71,7 @@ final class BlockedKeys {
         return first;
     }
 
-    /** The message blocks no other any more. Call it while its lane is still known. */
+    /** Stops a message from blocking its key. Must be called while its lane is still known. */
     void remove(long msgId) {
         if (!unidentified.isEmpty()) {
             unidentified.remove(Lanes.partition(free.lane(msgId)), msgId);

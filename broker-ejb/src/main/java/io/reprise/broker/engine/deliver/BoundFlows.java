@@ -13,8 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flows bound to an endpoint in the order in which they came, and which of them get messages [spec 1.4]. Not thread-safe:
- * guarded by its {@link DispatchMonitor}.
+ * The flows bound to an endpoint, in bind order, and which of them are active. Guarded by the {@link DispatchMonitor}.
  */
 final class BoundFlows {
     private final List<EngineFlow> flows = new ArrayList<>();
@@ -27,7 +26,7 @@ final class BoundFlows {
         this.traffic = traffic;
     }
 
-    /** Binds one; refused if the endpoint is gone, switched off or has as many as it may. */
+    /** Binds a flow. Throws if the endpoint has ended, has egress disabled or has reached {@code maxBindCount}. */
     void add(EngineFlow flow, EndpointConfig config, Instant now) {
         traffic.binds().add(now.toEpochMilli(), 0);
         ErrorCode over = ended;
@@ -60,14 +59,14 @@ final class BoundFlows {
         flows.remove(flow);
     }
 
-    /** No flow is bound or active any more; those that must be told. */
+    /** Deactivates all flows and rejects further binds. Returns the flows, which the caller must notify. */
     List<EngineFlow> end(ErrorCode code, String reason) {
         ended = code;
         endReason = reason;
         return List.copyOf(flows);
     }
 
-    /** Whether a flow gets messages: on an exclusive endpoint the first alone. */
+    /** Returns whether a flow receives messages. On an exclusive endpoint, only the first flow does. */
     boolean isActive(EngineFlow flow, EndpointSettings settings) {
         return ended == null
                 && settings.egressEnabled()

@@ -11,13 +11,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The messages that are sent ahead to sessions: taken from the free ones, not presented, not read, uncounted [spec 4.3]. They
- * go back to their places whenever that serves somebody: a session never gets one while one that comes before it is free, and an
- * idle session takes them from others. Not thread-safe: guarded by its {@link DispatchMonitor}.
+ * The ids of the messages that are prefetched for sessions. They have not been read or presented, and do not count as
+ * attempts. Prefetching is reversible: a session's buffer is returned if an earlier message becomes free, and an idle
+ * session steals from other buffers. Guarded by the {@link DispatchMonitor}.
  */
 final class Buffers {
     private final FreeMessages free;
-    /** In the order in which they are to be presented; sessions without any are not listed. */
+    /** Each buffer is in delivery order. Sessions with an empty buffer have no entry. */
     private final Map<EngineSession, LinkedHashSet<Long>> buffers = new HashMap<>();
 
     private int size;
@@ -27,11 +27,11 @@ final class Buffers {
     }
 
     /**
-     * Takes what a session is presented next, and more ahead for it if its buffer is empty.
+     * Takes a session's next message, refilling its buffer first if that is empty.
      *
-     * @param prefetch how many it may have unpresented, the one taken included; 0 on demand
-     * @param hungry how many others have nothing
-     * @return {@link FreeMessages#NONE} if there is nothing for it
+     * @param prefetch the maximum number of unpresented messages, including the returned one; 0 disables prefetching
+     * @param idleSessions the number of other sessions that wait for a message
+     * @return {@link FreeMessages#NONE} if no message is available
      */
     long next(EngineSession session, int prefetch, int hungry) {
         Set<Long> own = buffers.get(session);
@@ -45,7 +45,10 @@ final class Buffers {
         return takeFirst(session);
     }
 
-    /** Free ones, a fair share of them while others have nothing; if there are none, those of who has most. */
+    /**
+     * Fills a buffer with free messages, taking only a fair share while other sessions are idle. If none are free,
+     * steals from the fullest buffer.
+     */
     private void fill(EngineSession session, int most, int hungry) {
         long share = hungry == 0 ? most : Math.min(most, 1 + (free.size() - 1) / (hungry + 1));
         for (long i = 0; i < share; i++) {
@@ -92,12 +95,12 @@ final class Buffers {
         return msgId;
     }
 
-    /** Whether there is something for a session: ahead for it, free, or ahead for another. */
+    /** Returns whether any message is free or prefetched. */
     boolean isAnythingLeft() {
         return size > 0 || !free.isEmpty();
     }
 
-    /** All of a session's go back to their places. */
+    /** Returns a session's prefetched messages to the free messages. */
     void giveBack(EngineSession session) {
         Set<Long> buffer = buffers.remove(session);
         if (buffer != null) {
@@ -106,7 +109,7 @@ final class Buffers {
         }
     }
 
-    /** All go back to their places. */
+    /** Returns all prefetched messages to the free messages. */
     void giveBackAll() {
         for (EngineSession session : List.copyOf(buffers.keySet())) {
             giveBack(session);
@@ -119,7 +122,7 @@ final class Buffers {
         sessions.forEach(this::giveBack);
     }
 
-    /** The lowest id; {@link FreeMessages#NONE} if there is none. */
+    /** Returns the lowest prefetched id, or {@link FreeMessages#NONE}. */
     long oldest() {
         long oldest = FreeMessages.NONE;
         for (Set<Long> buffer : buffers.values()) {
@@ -130,7 +133,7 @@ final class Buffers {
         return oldest;
     }
 
-    /** Takes one out of whosever buffer it is in; whether it was in one. */
+    /** Removes a message from the buffer that holds it, and returns whether it was prefetched. */
     boolean take(long msgId) {
         for (Map.Entry<EngineSession, LinkedHashSet<Long>> buffer : buffers.entrySet()) {
             if (buffer.getValue().remove(msgId)) {
@@ -144,7 +147,6 @@ final class Buffers {
         return false;
     }
 
-    /** Whether it is ahead for a session. */
     boolean contains(long msgId) {
         return buffers.values().stream().anyMatch(buffer -> buffer.contains(msgId));
     }
@@ -158,7 +160,6 @@ final class Buffers {
         return buffer == null ? 0 : buffer.size();
     }
 
-    /** Whether nothing is ahead for a session. */
     boolean isEmpty(EngineSession session) {
         return !buffers.containsKey(session);
     }

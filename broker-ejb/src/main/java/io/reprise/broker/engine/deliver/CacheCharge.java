@@ -25,7 +25,10 @@ final class CacheCharge {
         });
     }
 
-    /** The cache has grown. Only caches are shrunk here, so the caller may hold any lock but that of a cache. */
+    /**
+     * Updates the charge after the cache has grown. Only caches are shrunk here, so the caller may hold any lock except
+     * that of a cache.
+     */
     void grown() {
         MemoryAccount open = update();
         if (open != null) {

@@ -11,16 +11,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages that sessions have taken and not settled, before and after they are presented. Not thread-safe: guarded by its
+ * The messages that sessions have taken and not yet settled, whether or not they have been presented. Guarded by the
  * {@link DispatchMonitor}.
  */
 final class Claims {
     private final Map<Long, Claim> inFlight = new HashMap<>();
-    /** Deliveries in prepared transactions, while their sessions are open. They still run, because a rollback would return them. */
+    /**
+     * Deliveries in prepared transactions whose sessions are open. They count as running, because a rollback would
+     * return them.
+     */
     private final Map<Long, Claim> prepared = new HashMap<>(0);
-    /** How many are on their way back to their places. */
+    /** The number of claims whose messages are being returned to the endpoint. */
     private int returning;
-    /** One of them came back since {@link #takeReturned}. */
+    /** Whether all waiting sessions must be woken; reset by {@link #takeWakeAllPending}. */
     private boolean returned;
 
     private static final class Claim {
@@ -29,7 +32,7 @@ final class Claims {
         @Nullable
         EngineDelivery delivery;
 
-        /** Why it is on its way back to its place; null if it isn't. */
+        /** {@code FAILED} or {@code RETURNING} while the message is being returned; otherwise null. */
         @Nullable
         DeliveryFact returning;
 
@@ -37,7 +40,10 @@ final class Claims {
             this.session = session;
         }
 
-        /** Whether the same client settles both. It would otherwise wait for its own transaction or acknowledgement. */
+        /**
+         * Returns whether the given session belongs to the client that will settle this claim. That client would
+         * otherwise wait for its own transaction or acknowledgement.
+         */
         boolean isContinuedBy(EngineSession next) {
             return returning == null
                     && (next.flow().sharesClientSession(session.flow())
@@ -50,7 +56,7 @@ final class Claims {
         session.flow().took();
     }
 
-    /** What is true of it, if a session has it; else null. */
+    /** Returns the state of a claimed message, or null if it is not claimed. */
     @Nullable
     DeliveryFact fact(long msgId) {
         Claim claim = inFlight.get(msgId);
@@ -71,30 +77,29 @@ final class Claims {
         return claim != null && claim.session == session;
     }
 
-    /** Whether it is this delivery of its message that counts, not one from before a replay that began, and failed, since. */
+    /** Returns whether this is the message's current delivery. It is not if a replay has since started and failed. */
     boolean isOf(EngineDelivery delivery) {
         Claim claim = inFlight.get(delivery.msgId());
         return claim != null && claim.delivery == delivery;
     }
 
-    /** Whether its message was taken anew since, by whomever. */
+    /** Returns whether the delivery's message has since been claimed again by any session. */
     boolean isOvertaken(EngineDelivery delivery) {
         Claim claim = inFlight.get(delivery.msgId());
         return claim != null && claim.delivery != delivery;
     }
 
-    /** Whether a session has it and has not failed at it. */
     boolean isHeld(long msgId) {
         Claim claim = inFlight.get(msgId);
         return claim != null && claim.returning != DeliveryFact.FAILED;
     }
 
-    /** It was read; there must be a claim. */
+    /** Attaches the delivery to its claim, which must exist, after the message was read. */
     void read(long msgId, EngineDelivery delivery) {
         Objects.requireNonNull(inFlight.get(msgId)).delivery = delivery;
     }
 
-    /** It is on its way back. */
+    /** Records that a delivery's message is being returned to the endpoint. */
     void returning(EngineDelivery delivery, DeliveryFact why) {
         Claim claim = inFlight.get(delivery.msgId());
         if (claim != null && claim.delivery == delivery && claim.returning == null) {
@@ -103,7 +108,7 @@ final class Claims {
         }
     }
 
-    /** Whether one of the session's own messages must be back in its place before it goes on. */
+    /** Returns whether the session must wait until one of its own messages has been returned. */
     boolean mustReturnBefore(EngineSession session) {
         if (returning == 0) {
             return false;
@@ -147,21 +152,24 @@ final class Claims {
                 .toList();
     }
 
-    /** Forgets a prepared delivery; whether there was one. */
+    /** Removes a prepared delivery, and returns whether it existed. */
     boolean dropPrepared(long msgId) {
         Claim claim = prepared.isEmpty() ? null : prepared.remove(msgId);
         returned |= claim != null && claim.session.flow().isClosed();
         return claim != null;
     }
 
-    /** Whether one came back since this was last asked: those who waited for it are to look again. */
+    /**
+     * Returns whether all waiting sessions must be woken, for example after a message was returned, and resets that
+     * flag.
+     */
     boolean takeReturned() {
         boolean result = returned;
         returned = false;
         return result;
     }
 
-    /** Its consumer acknowledged it. */
+    /** Counts an acknowledgement for the flow that claimed the message. */
     void acknowledged(long msgId) {
         Claim claim = inFlight.get(msgId);
         if (claim != null) {
@@ -169,7 +177,7 @@ final class Claims {
         }
     }
 
-    /** Ends it, and with it its delivery; whether there was one. */
+    /** Ends a claim and settles its delivery. Returns whether the claim existed. */
     boolean drop(long msgId) {
         Claim claim = inFlight.remove(msgId);
         if (claim == null) {
@@ -183,18 +191,18 @@ final class Claims {
             returned = true;
         }
         claim.session.flow().gaveUp();
-        returned |= claim.session.flow().isClosed(); // all sessions of a standby may start now
+        returned |= claim.session.flow().isClosed(); // all sessions of a standby flow may start now
         return true;
     }
 
-    /** The ids of those that are still being read. */
+    /** Returns the ids of the claimed messages that are still being read. */
     Stream<Long> unread() {
         return inFlight.entrySet().stream()
                 .filter(claim -> claim.getValue().delivery == null)
                 .map(Map.Entry::getKey);
     }
 
-    /** Those that application code has. */
+    /** Returns the deliveries that have been presented to application code. */
     List<EngineDelivery> presented() {
         List<EngineDelivery> result = new ArrayList<>();
         for (Claim claim : inFlight.values()) {
@@ -205,7 +213,7 @@ final class Claims {
         return result;
     }
 
-    /** All are void: nobody has them any more, and nothing comes back. What is settled of them later says nothing here. */
+    /** Drops all claims without returning their messages. Later settlements of those deliveries have no effect here. */
     void orphanAll() {
         for (Claim claim : inFlight.values()) {
             claim.session.flow().gaveUp();
@@ -232,7 +240,7 @@ final class Claims {
         return inFlight.values().stream().anyMatch(claim -> sessions.test(claim.session));
     }
 
-    /** Makes all waiting sessions look again, as after a return. */
+    /** Makes all waiting sessions check for messages again, as after a return. */
     void wakeAll() {
         returned = true;
     }

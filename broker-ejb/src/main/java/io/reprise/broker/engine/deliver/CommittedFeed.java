@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 
 /**
- * What an endpoint's dispatch is told of the log: each change of what is on the endpoint, after its entry is on disk, by the committer;
- * {@link #load} by recovery, before anyone is served; {@link #returned} by sessions. Guarded by the {@link DispatchMonitor}.
+ * Applies committed changes to an endpoint's dispatch state. The committer calls it after each entry is stored.
+ * Recovery calls {@link #load} before clients are served, and sessions call {@link #attemptNotStored}. Guarded by the
+ * {@link DispatchMonitor}.
  */
 final class CommittedFeed {
     private final DispatchMonitor monitor;
@@ -25,10 +26,11 @@ final class CommittedFeed {
     }
 
     /**
-     * Recovery puts in what the state holds. What was presented when the earlier core ended counts, as the log will say first.
+     * Loads the recovered backlog. Deliveries that were marked as presented before the restart count as attempts, as
+     * the committer's first entry will record.
      *
-     * @param undecided those that prepared branches acknowledge
-     * @param lastMsgId the last id given so far
+     * @param inDoubtAcks the messages that prepared branches acknowledge
+     * @param lastMsgId the last message id assigned so far
      */
     void load(EndpointState state, Set<AckRef> undecided, long lastMsgId) {
         synchronized (monitor) {
@@ -40,9 +42,9 @@ final class CommittedFeed {
     }
 
     /**
-     * A message was placed on the endpoint.
+     * Adds a message that was placed on the endpoint.
      *
-     * @param waits whether nobody gets it before {@link #delayed} has told its time
+     * @param isDelayed whether the message is withheld until {@link #delayed} has set its delivery time
      */
     void placed(int lane, long msgId, boolean waits) {
         if (monitor.backlogs().holdsBack()) {
@@ -61,7 +63,7 @@ final class CommittedFeed {
         }
     }
 
-    /** A message left the endpoint. */
+    /** Removes a message that has left the endpoint. */
     void removed(long msgId, Removal reason) {
         monitor.change(() -> {
             monitor.counters().removed(reason);
@@ -71,17 +73,17 @@ final class CommittedFeed {
     }
 
     /**
-     * Failed attempts are on disk: the message is offered again.
+     * Offers a message again after its failed attempt was stored.
      *
-     * @param delayedUntilMillis not before, milliseconds of the epoch; 0 = at once
+     * @param delayedUntilMillis the earliest redelivery time, in epoch milliseconds; 0 for immediately
      */
     void counted(long msgId, int attemptsNow, long delayedUntilMillis) {
         monitor.change(() -> failed(msgId, attemptsNow, delayedUntilMillis));
     }
 
     /**
-     * A failed attempt could not be stored, for a definite reason of the database's: it counts in memory, and is stored with
-     * the next, since counts are absolute.
+     * Offers a message again after the database definitely rejected its failed attempt. The attempt counts in memory,
+     * and is stored with the next one, because counts are absolute.
      */
     void returned(EngineDelivery delivery) {
         monitor.change(() -> {
@@ -103,25 +105,28 @@ final class CommittedFeed {
         }
     }
 
-    /** Nobody has seen the delivery, and its mark is taken back. */
+    /** Offers a message again after the mark of a delivery that was never presented has been withdrawn in the log. */
     void unseen(long msgId) {
         monitor.change(() -> monitor.places().unseen(msgId));
     }
 
-    /** A message that nobody has waits until then, milliseconds of the epoch; 0 = it waits no longer. */
+    /** Delays a message that is not in flight until the given time, in epoch milliseconds. 0 ends the delay. */
     void delayed(long msgId, long untilMillis) {
         monitor.change(() -> monitor.places().delay(msgId, untilMillis));
         timer.schedule();
     }
 
-    /** The horizon of deliveries is on disk. */
+    /** Advances the delivery horizon after it was stored. */
     void reserved(int priority, long msgId) {
         synchronized (monitor) {
             monitor.horizon().reserved(priority, msgId);
         }
     }
 
-    /** Holds the messages of a prepared branch in one step, so that the room freed by one cannot let another's key pass. */
+    /**
+     * Holds the messages of a prepared branch in one step. Otherwise the capacity freed by one could let a later
+     * message overtake another with the same key.
+     */
     void prepared(List<Long> msgIds) {
         Runnable hold = () -> msgIds.forEach(monitor.places()::prepared);
         if (msgIds.size() == 1) {
@@ -131,7 +136,7 @@ final class CommittedFeed {
         }
     }
 
-    /** The endpoint's settings or subscriptions changed. */
+    /** Applies a change to the endpoint's settings or subscriptions. */
     void reconfigured(EndpointConfig changed) {
         List<EngineFlow> selecting = new ArrayList<>(0);
         monitor.changeForAll(() -> {
@@ -148,11 +153,11 @@ final class CommittedFeed {
                 ErrorCode.NOT_SUPPORTED, changed.label() + " is now partitioned and does not support selectors"));
     }
 
-    // ---- replays [spec 2.4] ----
+    // ---- Replays ----
 
     /**
-     * A replay began, or came to nothing: what was free here, or with sessions, or out of reach is no more; what there is now is what the
-     * state holds. Sessions stay, and see only what comes; what they have in hand is void [spec 2.4].
+     * Rebuilds the dispatch state from the endpoint's state, after a replay has started, failed or been cancelled.
+     * Sessions stay open, but their unacknowledged deliveries become void.
      */
     void restart(EndpointState state, Set<AckRef> undecided) {
         monitor.changeForAll(() -> {
@@ -167,10 +172,10 @@ final class CommittedFeed {
     }
 
     /**
-     * A replay put copies on the endpoint.
+     * Adds the copies that a replay has put on the endpoint.
      *
-     * @param expirationMillis when each expires, milliseconds of the epoch; 0 = never
-     * @param waits whether a copy is withheld until {@link #delayed} has given its time
+     * @param expirationMillis the expiry time of each copy, in epoch milliseconds; 0 for never
+     * @param isDelayed whether a copy is withheld until {@link #delayed} has set its delivery time
      */
     void fed(int[] lanes, long[] msgIds, long[] expirationMillis, LongPredicate waits) {
         monitor.changeForAll(() -> {
@@ -180,7 +185,7 @@ final class CommittedFeed {
         });
     }
 
-    /** A replay's range is done: what was held back is offered, behind its copies. */
+    /** Offers the held-back messages behind the replayed copies, after a replay has fed its whole range. */
     void joined(EndpointState state, Set<AckRef> undecided) {
         LiveBacklogs before = monitor.backlogs();
         monitor.changeForAll(() -> {
@@ -195,7 +200,6 @@ final class CommittedFeed {
         timer.schedule();
     }
 
-    /** A replay is complete. */
     void completed(EndpointState state) {
         synchronized (monitor) {
             monitor.backlogs(state);

@@ -1,9 +1,9 @@
 package io.reprise.broker.engine.deliver;
 
 /**
- * An estimate of which dead messages can leave an endpoint now. The committer makes the actual decision.
+ * An estimate of which messages can be dead-lettered from an endpoint now. The committer makes the actual decision.
  *
- * @param freeBytes what the dead message queue can still take; negative if it takes nothing
+ * @param freeBytes the free space of the dead message queue; negative if it accepts nothing
  * @param deletesIneligible whether messages that are not eligible for that queue are deleted
  */
 public record DeadLetterRoom(long freeBytes, long maxMessageBytes, boolean deletesIneligible) {

@@ -8,23 +8,26 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
 
-/** Messages that wait for their time, by that time and then by id. Not thread-safe: guarded by its {@link DispatchMonitor}. */
+/** The delayed messages of an endpoint, ordered by due time and then by id. Guarded by the {@link DispatchMonitor}. */
 final class Delays {
-    /** No time; that of a message whose own is not told yet. */
+    /** The due time of a message whose actual time has not been set yet. */
     static final long NEVER = Long.MAX_VALUE;
 
-    /** Due time and id, without the messages that are {@link #NEVER} due. */
+    /** Rows of due time and id, without the messages that are {@link #NEVER} due. */
     private final PackedTable byDue = new PackedTable(2);
 
-    /** Id, then due time. {@link #NEVER} is stored as 0, which keeps the column narrow. */
+    /** Rows of id and due time. {@link #NEVER} is stored as 0, which keeps the column narrow. */
     private final PackedTable dueOf = new PackedTable(1);
-    /** For which times a timer is set that has not gone off: few, as each was earlier than all those before it. */
+    /**
+     * The due times of the pending timers. There are few, because a timer is added only if it is earlier than all
+     * others.
+     */
     private final TreeSet<Long> timers = new TreeSet<>();
 
     /**
-     * A message waits.
+     * Delays a message.
      *
-     * @param dueMillis until when, milliseconds of the epoch
+     * @param dueMillis the due time, in epoch milliseconds
      */
     void add(long msgId, long dueMillis) {
         remove(msgId);
@@ -34,7 +37,7 @@ final class Delays {
         }
     }
 
-    /** Until when it waits, milliseconds of the epoch; 0 if it does not. */
+    /** Returns a message's due time in epoch milliseconds, or 0 if it is not delayed. */
     long dueMillis(long msgId) {
         long[] row = dueOf.get(msgId);
         if (row == null) {
@@ -43,7 +46,7 @@ final class Delays {
         return row[1] == 0 ? NEVER : row[1];
     }
 
-    /** It waits no more; false if it did not. */
+    /** Removes a message, and returns whether it was delayed. */
     boolean remove(long msgId) {
         long[] row = dueOf.remove(msgId);
         if (row != null) {
@@ -65,14 +68,14 @@ final class Delays {
         return row == null ? NEVER : row[0];
     }
 
-    /** Whether the time of any has come. */
+    /** Returns whether any message is due. */
     boolean isDue(long nowMillis) {
         return earliestMillis() <= nowMillis;
     }
 
     /**
-     * The time for which a timer is to be set now, and counts as set; {@link #NEVER} if none waits, or one that is set goes off
-     * early enough.
+     * Returns the time for which the caller must set a timer, and records that timer as pending. Returns {@link #NEVER}
+     * if no message is delayed or a pending timer fires early enough.
      */
     long timerToSet() {
         long earliest = earliestMillis();
@@ -83,12 +86,12 @@ final class Delays {
         return earliest;
     }
 
-    /** The timer for that time went off, whatever the clock says. */
+    /** Records that the timer for a due time has fired, even if the clock has not reached that time. */
     void timerWentOff(long dueMillis) {
         timers.remove(dueMillis);
     }
 
-    /** Takes those not younger than {@code lastMsgId}, at most so many, with their times. */
+    /** Removes up to {@code max} messages with ids up to {@code lastMsgId}, and returns their due times by id. */
     Map<Long, Long> takeUpTo(long lastMsgId, int max) {
         Map<Long, Long> taken = new TreeMap<>();
         for (long msgId = oldest();
@@ -100,13 +103,13 @@ final class Delays {
         return taken;
     }
 
-    /** The lowest id; {@link FreeMessages#NONE} if none waits. */
+    /** Returns the lowest id, or {@link FreeMessages#NONE} if no message is delayed. */
     long oldest() {
         long[] row = dueOf.first();
         return row == null ? FreeMessages.NONE : row[0];
     }
 
-    /** All that wait, in the order of their ids. */
+    /** Returns the ids in ascending order. */
     List<Long> ids() {
         List<Long> ids = new ArrayList<>(size());
         dueOf.forEach(row -> ids.add(row[0]));

@@ -4,41 +4,41 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * What is true of a message on an endpoint and the consumer it is with [spec 4.3]. <em>Buffered</em>, <em>presented</em>,
- * <em>failed</em> and <em>acknowledged</em> are kept apart: only what was presented can fail, and only that counts.
+ * The delivery state of a message on an endpoint; see docs/state-machine.md. Prefetching is distinct from presenting:
+ * only a presented delivery can fail and count as an attempt.
  */
 public enum DeliveryFact {
-    /** Nobody's: whoever asks next may get it. */
+    /** Available to any session. */
     FREE,
-    /** Sent ahead to a session, and still out of nobody's reach. */
+    /** Prefetched for a session. Other sessions, expiry and administrators can still take it. */
     BUFFERED,
-    /** A session is reading it; application code has not seen it. */
+    /** Being read by a session, and not yet passed to application code. */
     CLAIMED,
-    /** Application code has it: from here on it counts. */
+    /** Passed to application code. From here on, the delivery counts as an attempt. */
     PRESENTED,
     /** Sent to a remote consumer, which may not have presented it yet. */
     SENT,
-    /** The attempt failed; its count is on its way to the log. */
+    /** The attempt has failed, and the new count is being stored. */
     FAILED,
-    /** Given back by a session, as nobody has seen it; what the log says of its delivery is on its way to be taken back there. */
+    /** Returned without having been presented. Its delivery mark is being withdrawn in the log. */
     RETURNING,
-    /** Waits for its time, after a failure or before its first delivery. */
+    /** Waiting for its redelivery time or its first delivery time. */
     DELAYED,
-    /** Acknowledged in a prepared branch that is undecided. */
+    /** Acknowledged in a prepared XA branch that is not yet committed or rolled back. */
     IN_DOUBT,
-    /** Its removal is on its way to the log. */
+    /** Reserved for a removal that is being stored. */
     LEAVING,
-    /** Damaged, or dead with nowhere to go. */
+    /** Corrupt, or impossible to dead-letter. */
     HELD,
-    /** Acknowledged: gone. */
+    /** Removed by an acknowledgement. */
     ACKNOWLEDGED,
-    /** Gone otherwise: dead, expired, replaced, purged, retried. */
+    /** Removed for another reason: dead-lettered, expired, replaced, purged or retried. */
     REMOVED;
 
-    /** Where it may go from here. */
+    /** Returns the legal successor states. */
     public Set<DeliveryFact> next() {
         return switch (this) {
-            // What an earlier core of the VPN delivered is free here, and may still be settled.
+            // A message delivered before the VPN's state was rebuilt is free here, and may still be settled.
             case FREE -> EnumSet.of(BUFFERED, CLAIMED, DELAYED, IN_DOUBT, LEAVING, ACKNOWLEDGED, REMOVED);
             case BUFFERED -> EnumSet.of(FREE, CLAIMED, DELAYED, IN_DOUBT, LEAVING, ACKNOWLEDGED, REMOVED);
             case CLAIMED ->

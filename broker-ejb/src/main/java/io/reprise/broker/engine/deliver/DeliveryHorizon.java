@@ -4,12 +4,13 @@ import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.state.EndpointState;
 
 /**
- * Which messages may be presented without a word in the log, and which must be announced first: those above the horizon, those
- * that failed before, and the suspect, which lay below it when the broker ended without a clean stop [LOG.md L24]. Not thread-safe:
- * guarded by its {@link DispatchMonitor}.
+ * Tracks the delivery horizon: per priority, the highest message id that may be presented without a prior log write
+ * [LOG.md L24]. A write is required for messages above the horizon, for those that have failed before, and for suspect
+ * ones. A message is suspect if it was below the horizon when the broker crashed. Guarded by the {@link
+ * DispatchMonitor}.
  */
 final class DeliveryHorizon {
-    /** So near to the horizon it is moved on, while deliveries go on. */
+    /** When deliveries come within this many ids of the horizon, it is advanced in the background. */
     private static final int ASKED_AHEAD_IDS = 500;
 
     private final long[] reserved = new long[Lanes.PRIORITIES];
@@ -17,9 +18,9 @@ final class DeliveryHorizon {
     private final long[] asked = new long[Lanes.PRIORITIES];
 
     /**
-     * As recovered.
+     * Loads the recovered horizons.
      *
-     * @param lastMsgId the last there was then: what comes later was not presented before
+     * @param lastMsgId the last id at recovery; later messages cannot have been presented before it
      */
     void load(EndpointState state, long lastMsgId) {
         for (int priority = 0; priority < Lanes.PRIORITIES; priority++) {
@@ -28,7 +29,7 @@ final class DeliveryHorizon {
         }
     }
 
-    /** The log says so. */
+    /** Advances the horizon to a value that has been stored in the log. */
     void reserved(int priority, long msgId) {
         reserved[priority] = Math.max(reserved[priority], msgId);
     }
@@ -41,7 +42,7 @@ final class DeliveryHorizon {
         return msgId > reserved[priority];
     }
 
-    /** Whether it is time to move the horizon on, unawaited; true once for each move. */
+    /** Returns whether the horizon should be advanced in the background. Returns true only once for each advance. */
     boolean shouldMove(int priority, long msgId) {
         if (msgId + ASKED_AHEAD_IDS <= Math.max(reserved[priority], asked[priority])) {
             return false;

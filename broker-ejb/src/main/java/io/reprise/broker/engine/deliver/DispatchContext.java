@@ -5,16 +5,16 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
 /**
- * What every endpoint's dispatch of a VPN shares.
+ * The dependencies that the dispatchers of all endpoints of a VPN share.
  *
  * @param vpn the VPN's name
- * @param originBits half of each {@code replicationGroupMsgId}
- * @param reader reads messages back
- * @param sink takes what must become durable
- * @param wakeUps runs sessions' wake-ups, which are foreign code and must not run on the committer [LOG.md L5]
- * @param timer has waiting messages offered again when their time comes
- * @param replays keeps replays going
- * @param clock tells expiry and delays
+ * @param originBits the half of each {@code replicationGroupMsgId} that identifies the VPN
+ * @param reader reads messages from the log
+ * @param sink submits the changes that must be stored
+ * @param wakeUps runs the sessions' wake-up callbacks, which must not run on the committer thread [LOG.md L5]
+ * @param timer offers delayed messages when they are due
+ * @param replays wakes the replay feeders
+ * @param clock the time source for expiry and delays
  * @param tokens finds deliveries for settlement
  * @param mayPresent false while another broker could have taken the VPN over [LOG.md L10]
  */

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.log.Effect.Removal;
 
-/** What happened on an endpoint since the broker started. Guarded by its {@link DispatchMonitor}. */
+/** The message counters of an endpoint since the broker started. Guarded by the {@link DispatchMonitor}. */
 public final class DispatchCounters {
     long accepted;
     long acknowledged;
@@ -31,27 +31,27 @@ public final class DispatchCounters {
         return expired;
     }
 
-    /** Delivered as often as they may be, and gone. */
+    /** Returns the number of messages removed at the delivery limit. */
     public long undeliverable() {
         return undeliverable;
     }
 
-    /** Rejected by their consumers, and gone. */
+    /** Returns the number of messages removed because a consumer rejected them. */
     public long consumerRejected() {
         return consumerRejected;
     }
 
-    /** Gone as the oldest where there was no room. */
+    /** Returns the number of old messages removed to make space. */
     public long overflowed() {
         return overflowed;
     }
 
-    /** Sent back from here to where they died. */
+    /** Returns the number of dead-lettered messages moved from here back to their source endpoints. */
     public long retried() {
         return retried;
     }
 
-    /** A message left the endpoint. */
+    /** Counts a message that has left the endpoint. */
     void removed(Removal reason) {
         switch (reason) {
             case ACKNOWLEDGED -> acknowledged++;
@@ -64,17 +64,17 @@ public final class DispatchCounters {
         }
     }
 
-    /** Refused silently. */
+    /** Returns the number of messages rejected without notifying the publisher. */
     public long discarded() {
         return discarded;
     }
 
-    /** Refused to their publishers. */
+    /** Returns the number of messages whose rejection was reported to the publisher. */
     public long rejected() {
         return rejected;
     }
 
-    /** Those of another endpoint are added to these. */
+    /** Adds another endpoint's counters to these. */
     void add(DispatchCounters others) {
         accepted += others.accepted;
         acknowledged += others.acknowledged;

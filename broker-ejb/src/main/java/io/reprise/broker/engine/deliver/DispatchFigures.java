@@ -1,16 +1,16 @@
 package io.reprise.broker.engine.deliver;
 
 /**
- * An endpoint's live figures at one moment.
+ * A snapshot of an endpoint's delivery metrics.
  *
- * @param buffered sent ahead to sessions and not presented
- * @param inFlight presented to sessions, or being read for that, and not settled
- * @param inDoubt acknowledged in prepared branches
- * @param held damaged ones kept out of the way, and dead ones that have nowhere to go
- * @param delayed waiting for their time
- * @param flows bound
- * @param activeFlows of them those that get messages
- * @param counters since start
+ * @param buffered messages that are prefetched and not yet presented
+ * @param inFlight unsettled messages that are presented or being read
+ * @param inDoubt messages acknowledged in prepared branches
+ * @param held messages that are corrupt or cannot be dead-lettered
+ * @param delayed messages that wait for their delivery time
+ * @param flows the number of bound flows
+ * @param activeFlows the number of flows that receive messages
+ * @param counters the totals since the broker started
  */
 public record DispatchFigures(
         int buffered,

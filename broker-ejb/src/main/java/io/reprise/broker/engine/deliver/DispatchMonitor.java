@@ -10,9 +10,10 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
 /**
- * What the parts of one endpoint's dispatch ({@link EndpointDispatch} names them) share, and their one monitor: this object's. All
- * but the settings and the ranges of backlogs is read and changed under it alone, for microseconds and never across I/O. Whoever
- * changes what sessions may get does it through {@link #change} or {@link #changeForAll}, which signal sessions outside of it.
+ * The state that the parts of an {@link EndpointDispatch} share, and the monitor that guards it. Everything except the
+ * settings and the backlog ranges is accessed only under this monitor, which is held briefly and never during I/O.
+ * Changes that may make messages available must use {@link #change} or {@link #changeAndWakeAll}, which signal the
+ * sessions after releasing the monitor.
  */
 final class DispatchMonitor {
     private final DispatchContext context;
@@ -41,27 +42,30 @@ final class DispatchMonitor {
         return context;
     }
 
-    /** Any thread, at once. */
+    /** Does not need the monitor. */
     EndpointConfig config() {
         return config;
     }
 
-    /** In which backlogs its messages are; any thread, at once; the committer changes it. */
+    /**
+     * Returns the backlog generations of the endpoint's messages, which the committer updates. Does not need the
+     * monitor.
+     */
     LiveBacklogs backlogs() {
         return backlogs;
     }
 
-    /** What names a message on this endpoint; any thread, at once. */
+    /** Returns the reference that identifies a message on this endpoint. Does not need the monitor. */
     AckRef ref(long msgId, int sizeBytes) {
         return new AckRef(config.id(), backlogs.generationOf(msgId), msgId, sizeBytes);
     }
 
-    /** See {@link FreeMessages#hasPriorities}; any thread, at once. */
+    /** See {@link FreeMessages#hasPriorities}. Does not need the monitor. */
     boolean hasPriorities() {
         return places.free().hasPriorities();
     }
 
-    // ---- under the monitor ----
+    // ---- Methods that require the monitor ----
 
     MessagePlaces places() {
         return places;
@@ -91,12 +95,12 @@ final class DispatchMonitor {
         config = changed;
     }
 
-    /** What is live of an endpoint's backlogs from now on. */
+    /** Updates the backlog generations from the endpoint's state. */
     void backlogs(EndpointState state) {
         backlogs = LiveBacklogs.of(state);
     }
 
-    /** Nothing is anywhere any more; selectors look at what comes from now on. */
+    /** Clears the state of all messages, and restarts the selector scans. */
     void clearPlaces() {
         places = new MessagePlaces(partitions, config.label());
         flows.all().stream()
@@ -105,18 +109,21 @@ final class DispatchMonitor {
                 .forEach(scan -> places.free().watch(scan));
     }
 
-    /** Deals the partitions to the flows that are bound now. */
+    /** Assigns the partitions to the currently bound flows. */
     void deal() {
         partitions.deal(config.settings().partitionCount(), flows.all());
         places.free().reassignPartitions();
     }
 
-    /** Whether the delivery is of a message as it is here now, not of one from before a replay began or came to nothing. */
+    /**
+     * Returns whether the delivery belongs to the message's current backlog generation, which changes when a replay
+     * starts or fails.
+     */
     boolean isCurrent(EngineDelivery delivery) {
         return isCurrent(delivery.ref());
     }
 
-    /** The same of a reference. */
+    /** Returns whether the reference belongs to the message's current backlog generation. */
     boolean isCurrent(AckRef ref) {
         return backlogs.generationOf(ref.msgId()) == ref.generation();
     }
@@ -126,8 +133,9 @@ final class DispatchMonitor {
     }
 
     /**
-     * Whether a session may take something, were it there. A session waits until its failed or returned message is back in its place. On
-     * an exclusive endpoint it also waits for the deliveries of other flows to end. Later messages would otherwise overtake them.
+     * Returns whether a session may take a message if one is available. A session waits until its failed or returned
+     * message is back on the endpoint. On an exclusive endpoint it also waits for the deliveries of other flows to end.
+     * Later messages would otherwise overtake them.
      */
     boolean mayTake(EngineSession session) {
         return !session.isOver()
@@ -140,7 +148,10 @@ final class DispatchMonitor {
                         && places.claims().isRunningElsewhere(session));
     }
 
-    /** Who is to be signalled after a change: everybody once a failed message is back, else one for whom there is something. */
+    /**
+     * Returns the sessions to signal after a change: all if a message was returned, and otherwise one that has a
+     * message available.
+     */
     List<EngineSession> woken() {
         if (places.claims().takeReturned()) {
             return waiting.signalAll();
@@ -152,16 +163,16 @@ final class DispatchMonitor {
         return next == null ? List.of() : List.of(next);
     }
 
-    /** Who waits until nothing is in flight looks again. */
+    /** Wakes the threads in {@link #awaitSettled} if nothing is in flight. */
     private void tellIfSettled() {
         if (places.claims().isEmpty()) {
             notifyAll();
         }
     }
 
-    // ---- any thread, without the monitor ----
+    // ---- Methods that any thread calls without holding the monitor ----
 
-    /** Changes something under the monitor; who is to be signalled then is, outside of it. */
+    /** Runs a change under the monitor, and then signals the affected sessions outside it. */
     void change(Runnable change) {
         List<EngineSession> woken;
         synchronized (this) {
@@ -179,7 +190,10 @@ final class DispatchMonitor {
         return changed[0];
     }
 
-    /** The same where it is changed who may get messages, or for several: everybody looks again. */
+    /**
+     * Like {@link #change}, but signals all waiting sessions. Used for changes that affect several messages, or which
+     * sessions may receive.
+     */
     void changeForAll(Runnable change) {
         List<EngineSession> sessions;
         synchronized (this) {
@@ -190,7 +204,10 @@ final class DispatchMonitor {
         sessions.forEach(EngineSession::signal);
     }
 
-    /** Waits until nothing is in flight, until the deadline; whether that came. Interrupts are kept for later. */
+    /**
+     * Waits until nothing is in flight, and returns false if the deadline passes first. Interrupts are restored
+     * afterwards.
+     */
     synchronized boolean awaitSettled(long deadlineNanos) {
         boolean interrupted = false;
         try {

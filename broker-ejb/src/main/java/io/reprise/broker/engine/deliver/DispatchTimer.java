@@ -1,12 +1,12 @@
 package io.reprise.broker.engine.deliver;
 
-/** Has something done at a later time, on a broker's thread: what waits is offered again then. Any thread; never blocks. */
+/** Runs delayed tasks on a broker thread, for example to offer delayed messages. Thread-safe, and never blocks. */
 @FunctionalInterface
 public interface DispatchTimer {
     /**
-     * Runs a task once, not before {@code delayMillis} from now; never if the broker stops first.
+     * Runs a task once, after at least {@code delayMillis}. The task does not run if the broker stops first.
      *
-     * @param delayMillis 0 and more
+     * @param delayMillis must not be negative
      */
     void after(long delayMillis, Runnable task);
 }

@@ -1,9 +1,9 @@
 package io.reprise.broker.engine.deliver;
 
 /**
- * The live figures of all endpoints together.
+ * The delivery metrics summed over all endpoints of a VPN.
  *
- * @param counters since the VPN is served here, those of deleted endpoints too
+ * @param counters the totals since this server began serving the VPN, including deleted endpoints
  */
 public record DispatchTotals(
         long buffered, long inFlight, long inDoubt, long held, long delayed, DispatchCounters counters) {}

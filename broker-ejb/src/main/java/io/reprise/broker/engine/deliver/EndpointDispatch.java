@@ -18,11 +18,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who gets which message of one endpoint next: what of its backlog is free, what is in flight to whom, who waits. Nothing here is durable;
- * it is rebuilt from the state. Its parts go by who calls them: the committer tells its {@link CommittedFeed} what is on disk, sessions take
- * and give back by its {@link HandOver}, duties and administrators take messages away by its {@link Seizures}; flows and figures are here, for
- * any thread. All share one {@link DispatchMonitor}, which guards everything, is held for microseconds and never across I/O; sessions are
- * signalled outside of it.
+ * Dispatches the messages of one endpoint. It tracks which messages are free or in flight, and which sessions are
+ * waiting. None of this is durable; it is rebuilt from the VPN's state.
+ *
+ * <p>The work is divided by calling thread: {@link CommittedFeed} for the committer, {@link SessionDispatcher} for
+ * sessions, and {@link RemovalReservations} for background tasks and administrators. This class manages flows and
+ * metrics, for any thread. One {@link DispatchMonitor} guards all parts. It is held briefly and never during I/O, and
+ * sessions are signalled outside it.
  */
 public final class EndpointDispatch {
     private final DispatchMonitor monitor;
@@ -72,17 +74,17 @@ public final class EndpointDispatch {
         return seizures;
     }
 
-    /** In which backlogs its messages are; the committer changes it. */
+    /** Returns the backlog generations of the endpoint's messages, which the committer updates. */
     LiveBacklogs backlogs() {
         return monitor.backlogs();
     }
 
-    /** Those whose time has come are free; also for times that the clock has jumped over. */
+    /** Frees the delayed messages that are due, including those that became due through a clock jump. */
     void offerDue() {
         timer.offerDue();
     }
 
-    // ---- flows ----
+    // ---- Flows ----
 
     /** Binds a consumer; see {@link io.reprise.broker.model.vpn.MessageVpn#bind}. */
     public ConsumerFlow bind(EngineFlow flow) {
@@ -121,7 +123,7 @@ public final class EndpointDispatch {
         }
     }
 
-    /** Wakes a running replay, because a consumer may have room and nothing to take. */
+    /** Wakes a running replay, because a consumer may have capacity and no message to take. */
     void replayMayGoOn() {
         if (backlogs().holdsBack()) {
             context().replays().step(config().id());
@@ -146,7 +148,7 @@ public final class EndpointDispatch {
         }
     }
 
-    /** Its flows, in the order in which they were bound. */
+    /** Returns the flows in bind order. */
     public List<FlowView> flows() {
         synchronized (monitor) {
             return monitor.flows().all().stream()
@@ -157,9 +159,9 @@ public final class EndpointDispatch {
     }
 
     /**
-     * The endpoint is gone, or the broker stops: every flow ends.
+     * Ends all flows, because the endpoint was deleted or the broker is stopping.
      *
-     * @param code for who comes too late
+     * @param code the error for these flows and for later binds
      */
     void end(ErrorCode code, String reason) {
         List<EngineFlow> ending;
@@ -169,26 +171,29 @@ public final class EndpointDispatch {
         ending.forEach(flow -> flow.end(code, reason));
     }
 
-    /** Waits until nothing is in flight, until the deadline; whether that came. Interrupts are kept for later. */
+    /**
+     * Waits until nothing is in flight, and returns false if the deadline passes first. Interrupts are restored
+     * afterwards.
+     */
     boolean awaitSettled(long deadlineNanos) {
         return monitor.awaitSettled(deadlineNanos);
     }
 
-    // ---- what is known of a message ----
+    // ---- Message state ----
 
-    /** What names a message on this endpoint. */
+    /** Returns the reference that identifies a message on this endpoint. */
     public AckRef ref(long msgId, int sizeBytes) {
         return monitor.ref(msgId, sizeBytes);
     }
 
-    /** Attempts counted, those too that the database refused. */
+    /** Returns a message's counted attempts, including those that could not be stored. */
     public int attempts(long msgId) {
         synchronized (monitor) {
             return monitor.places().attempts(msgId);
         }
     }
 
-    /** A message's place on this endpoint: as its slot says, or as a replay has put it here. */
+    /** Returns a message's placement on this endpoint. It comes from the slot, or is derived for a replayed copy. */
     public Placement placement(MessageSlot slot) {
         Placement stored = storedPlacement(slot);
         long expirationMillis = config().expirationMillis(stored.expirationMillis());
@@ -219,27 +224,26 @@ public final class EndpointDispatch {
         }
     }
 
-    /** Where a message is that is on this endpoint. */
+    /** Returns the status of a message that is on this endpoint. */
     public Whereabouts whereabouts(long msgId) {
         synchronized (monitor) {
             return monitor.places().whereabouts(msgId);
         }
     }
 
-    /** Those that wait for their time, in the order of their ids. */
+    /** Returns the ids of the delayed messages in ascending order. */
     public List<Long> delayed() {
         synchronized (monitor) {
             return monitor.places().delays().ids();
         }
     }
 
-    // ---- figures ----
+    // ---- Metrics ----
 
     public Traffic traffic() {
         return monitor.traffic();
     }
 
-    /** Its live figures. */
     public DispatchFigures figures() {
         synchronized (monitor) {
             MessagePlaces places = monitor.places();
@@ -264,7 +268,7 @@ public final class EndpointDispatch {
         }
     }
 
-    /** Describes the oldest message that has enough strikes for an alarm. */
+    /** Describes the oldest message that was open on enough lost connections to raise an alarm. */
     public Optional<String> oftenStruck() {
         synchronized (monitor) {
             return monitor.places().remote().oftenStruck();
@@ -278,14 +282,14 @@ public final class EndpointDispatch {
         }
     }
 
-    /** How many messages are held here. */
+    /** Returns the number of held messages. */
     public int held() {
         synchronized (monitor) {
             return monitor.places().outOfReach().held();
         }
     }
 
-    /** A message was refused here: to its publisher, or silently. */
+    /** Counts a message that this endpoint rejected, with or without notifying the publisher. */
     public void refused(ErrorCode cause, boolean toSender) {
         traffic().refused(cause);
         synchronized (monitor) {
@@ -297,23 +301,23 @@ public final class EndpointDispatch {
         }
     }
 
-    /** What it durably holds after the last entry; any thread, at once. */
+    /** Returns a summary of the stored backlog as of the last entry. Never blocks. */
     public EndpointFigures durable() {
         return durable;
     }
 
-    /** An entry changed what it holds. */
+    /** Updates the summary after an entry has changed the backlog. */
     void durable(EndpointFigures now) {
         durable = now;
         traffic().raise(Statistic.MSG_SPOOL_PEAK_USAGE, now.sizeBytes());
     }
 
-    /** Whether its oldest messages go where there is no room; any thread. */
+    /** Returns whether the oldest messages can currently be discarded to make space. Thread-safe. */
     public boolean canDiscard() {
         return canDiscard;
     }
 
-    /** Told by who discards the oldest: none of them could go, or they can again. */
+    /** Records whether the overflow task was able to discard the oldest messages. */
     public void canDiscard(boolean now) {
         canDiscard = now;
     }

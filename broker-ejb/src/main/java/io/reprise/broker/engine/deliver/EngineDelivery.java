@@ -19,24 +19,24 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message presented to a session, and how far its settlement is. Who wins the move out of {@code PRESENTED} settles it.
- * Thread-safe.
+ * A message delivered to a session, and the state of its settlement. The thread that wins the transition out of {@code
+ * PRESENTED} settles it. Thread-safe.
  */
 public final class EngineDelivery implements Delivery {
-    /** How far the settlement is; see docs/state-machine.md. */
+    /** The state of the settlement; see docs/state-machine.md. */
     public enum Settlement {
-        /** The application has it. */
+        /** The application holds the delivery, and has not settled it. */
         PRESENTED,
-        /** In a unit handed over, outcome open. */
+        /** Part of a submitted work unit whose outcome is pending. */
         SETTLING,
         /** In a unit handed over, to fail if that is rejected. */
         SETTLING_ELSE_FAIL,
-        /** Its attempt failed; on its way to be counted and offered again. */
+        /** The attempt has failed. The count is being stored, and the message will then be offered again. */
         FAILING,
         /** Acknowledged, failed, released, or taken away: nothing more can be done with it. */
         SETTLED;
 
-        /** Where it may go from here. */
+        /** Returns the legal successor states. */
         public Set<Settlement> next() {
             return switch (this) {
                 case PRESENTED -> EnumSet.of(SETTLING, FAILING, SETTLED);
@@ -70,15 +70,15 @@ public final class EngineDelivery implements Delivery {
     private volatile OptionalInt strikesAfterLoss = OptionalInt.empty();
 
     private volatile BatchRole batchRole = BatchRole.NONE;
-    /** What must be in the log before it is presented; null if nothing must. */
+    /** The record to store in the log before presenting; null if none is needed. */
     private final @Nullable Announcement mark;
-    /** Application code has it, or has had it: a failure counts. */
+    /** Whether the message was passed to application code, so that a failure counts as an attempt. */
     private volatile boolean presented;
 
     private volatile long presentedNanos;
-    /** The log says that it was presented, or is about to. */
+    /** Whether the delivery is marked as presented in the log, or is about to be. */
     private volatile boolean marked;
-    /** Its consumer wants no further attempt at it. */
+    /** Whether the consumer has rejected the message, so that it must not be redelivered. */
     private volatile boolean rejected;
     /** It was failed or released. Set before the settlement moves, so that the loser of that race sees it. */
     private volatile boolean returned;
@@ -160,7 +160,10 @@ public final class EngineDelivery implements Delivery {
         return Optional.ofNullable(slot.deadLetter());
     }
 
-    /** One who is first makes the move; another than those of the table is a fault of ours. */
+    /**
+     * Changes the settlement atomically, and returns false if another thread changed it first. An illegal transition is
+     * a bug.
+     */
     private boolean move(Settlement from, Settlement to) {
         assert from.next().contains(to) : from + " to " + to;
         return settlement.compareAndSet(from, to);
@@ -171,27 +174,27 @@ public final class EngineDelivery implements Delivery {
         failures().record(msgId(), failure);
     }
 
-    /** The recent exceptions on its endpoint. */
+    /** Returns the recent exceptions on the delivery's endpoint. */
     public RecentFailures failures() {
         return session.failures();
     }
 
-    /** What an acknowledgement of it names. */
+    /** Returns the reference by which the delivery is acknowledged. */
     public AckRef ref() {
         return ref;
     }
 
-    /** The message's directory slot on the endpoint. */
+    /** Returns the message's metadata from its log entry. */
     public MessageSlot slot() {
         return slot;
     }
 
-    /** How often its consumer lets it be delivered, and how long it waits after a failure, as said now. */
+    /** Returns the delivery limit and backoff that currently apply to the consumer. */
     public DeliveryPolicy policy() {
         return session.flow().policy();
     }
 
-    /** Application code gets it now. Under the dispatch's monitor. */
+    /** Records that the message is being passed to application code. Called under the dispatch monitor. */
     void presentNow() {
         presentedNanos = System.nanoTime();
         presented = true;
@@ -201,7 +204,7 @@ public final class EngineDelivery implements Delivery {
         onOutcome = callback;
     }
 
-    /** Its remote consumer has accepted it in a transaction. */
+    /** Records that the remote consumer has accepted the delivery in a transaction. */
     void enlist() {
         enlisted = true;
     }
@@ -251,12 +254,15 @@ public final class EngineDelivery implements Delivery {
         return outlook.suspect();
     }
 
-    /** How often the message was the oldest open delivery of a link whose connection was lost. */
+    /**
+     * Returns how often the message was the oldest open delivery of a link whose connection was lost; see
+     * docs/guarantees.md.
+     */
     int strikes() {
         return outlook.strikes().orElse(0);
     }
 
-    /** Its connection has ended. It returns through the log, like a marked delivery. */
+    /** Records that the connection has ended. The delivery is then returned through the log, like a marked one. */
     void lost(int strikesNow) {
         strikesAfterLoss = OptionalInt.of(strikesNow);
         marked = true;
@@ -275,7 +281,10 @@ public final class EngineDelivery implements Delivery {
         return strikesAfterLoss.isPresent() ? DeathReason.CONSUMER_LOST : DeathReason.REDELIVERY;
     }
 
-    /** Like {@link #beginSettling}. A remote delivery is no longer open, even if the acknowledgement is void. */
+    /**
+     * Like {@link #beginSettling}, and also stops counting a remote delivery as open, even if the acknowledgement is
+     * void.
+     */
     boolean beginAcknowledging() {
         boolean begun = beginSettling();
         reportOutcome();
@@ -289,57 +298,57 @@ public final class EngineDelivery implements Delivery {
         }
     }
 
-    /** Whether application code has it, or has had it. */
+    /** Returns whether the message was passed to application code. */
     boolean wasPresented() {
         return presented;
     }
 
-    /** What must be in the log before it is presented; null if nothing must. */
+    /** Returns the record to store in the log before presenting; null if none is needed. */
     @Nullable
     Announcement mark() {
         return mark;
     }
 
-    /** The log is to say that it is presented before it is. */
+    /** Records that the delivery is being marked in the log before it is presented. */
     void announced() {
         marked = true;
     }
 
-    /** When it was presented, by {@link System#nanoTime}. */
+    /** Returns the {@link System#nanoTime} at which the delivery was presented. */
     public long presentedNanos() {
         return presentedNanos;
     }
 
-    /** Whether the application has it and has done nothing about it yet. */
+    /** Returns whether the application holds the delivery and has not begun to settle it. */
     public boolean isPresented() {
         return settlement.get() == Settlement.PRESENTED;
     }
 
     /**
-     * The committer is about to mark it in the log; false if that is not needed any more. Who gives it back afterwards finds it
-     * marked: of the two, one sees the other's step.
+     * Called before the committer marks the delivery in the log. Returns false if no mark is needed any more. In a race
+     * with a thread that gives the delivery back, at least one of the two sees the other's change.
      */
     public boolean beginMarking() {
         if (marked || !isPresented() || batchRole.isShareable()) {
             return false;
         }
         marked = true;
-        // In a unit by now: if that is rejected the application has it again, and it must be marked then.
+        // A settlement may have begun meanwhile. If its work unit is rejected, the delivery is marked then.
         marked = isPresented();
         return marked;
     }
 
-    /** The mark could not be written. */
+    /** Records that the mark could not be written. */
     public void notMarked() {
         marked = false;
     }
 
-    /** Whether its mark is in the log, or may be. */
+    /** Returns whether the mark is in the log, or may be. */
     boolean isMarked() {
         return marked;
     }
 
-    /** Whether its message was delivered anew since: as {@link HandOver} says. */
+    /** Returns whether the message has since been delivered again; see {@link SessionDispatcher}. */
     public boolean isOvertaken() {
         return session.isOvertaken(this);
     }
@@ -379,14 +388,15 @@ public final class EngineDelivery implements Delivery {
         return beginSettling();
     }
 
-    /** Begins to settle it; false if that was done before. */
+    /** Begins to settle the delivery. Returns false if its settlement has already begun. */
     public boolean beginSettling() {
         return move(Settlement.PRESENTED, Settlement.SETTLING);
     }
 
     /**
-     * The attempt failed: it is to be counted, and offered again; uncounted if nobody has seen it. With a unit still open that must wait: it is void if the unit
-     * is stored. The second of two does nothing.
+     * Fails the attempt, so that it is counted and the message is offered again. A delivery that was never presented is
+     * not counted. If a work unit with its acknowledgement is pending, the release takes effect only if that unit is
+     * rejected. A second call does nothing.
      */
     public PendingOutcome fail() {
         return end(false);
@@ -416,19 +426,24 @@ public final class EngineDelivery implements Delivery {
         } else if (move(Settlement.SETTLING, Settlement.SETTLING_ELSE_FAIL)) {
             session.returning(this);
         } else if (NOT_RETURNED.contains(settlement())) {
-            // Its unit was rejected between the two moves above.
+            // The work unit was rejected between the two transitions above.
             return end(forGood);
         }
         reportOutcome();
         return PendingOutcome.done();
     }
 
-    /** Whether its consumer wants no further attempt at it, whatever its policy. */
+    /**
+     * Returns whether the consumer has rejected the message, so that it is not redelivered whatever the policy allows.
+     */
     public boolean isRejected() {
         return rejected;
     }
 
-    /** The unit it was in was rejected: the application still has it, or has let go of it meanwhile. Any thread. */
+    /**
+     * Handles the rejection of the work unit that acknowledged this delivery. The application holds it again, unless it
+     * has released it meanwhile. Thread-safe.
+     */
     public void settlingFailed() {
         if (move(Settlement.SETTLING, Settlement.PRESENTED)) {
             session.presentedAgain(this);
@@ -441,7 +456,8 @@ public final class EngineDelivery implements Delivery {
     }
 
     /**
-     * Its failed attempt could not be stored, or its mark not taken back: the message is offered again nevertheless. Any thread.
+     * Offers the message again although its failed attempt, or the withdrawal of its mark, could not be stored.
+     * Thread-safe.
      *
      * @param counts whether the attempt counts
      */
@@ -449,7 +465,7 @@ public final class EngineDelivery implements Delivery {
         session.returnUnstored(this, counts);
     }
 
-    /** Settled for good; whether this call did it. */
+    /** Moves the delivery to its final state, and returns whether this call did so. */
     public boolean settle() {
         Settlement before = settlement.getAndSet(Settlement.SETTLED);
         if (before == Settlement.SETTLING && !returned) {

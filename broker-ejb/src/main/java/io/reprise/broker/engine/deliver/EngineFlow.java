@@ -21,14 +21,14 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer bound to an endpoint. Thread-safe: what it holds in flight is guarded by its {@link DispatchMonitor}, its end
- * by volatile fields.
+ * A consumer's binding to an endpoint. Thread-safe: the {@link DispatchMonitor} guards its counters, and its closed
+ * state is volatile.
  */
 public abstract class EngineFlow implements ConsumerFlow, Revocable {
     private final EndpointDispatch dispatch;
     private final BindRequest request;
     private final ClientTally client;
-    /** Null for one that wants all messages. Guarded by the dispatch. */
+    /** Null if the flow takes all messages. Guarded by the dispatch monitor. */
     private volatile @Nullable SelectorScan scan;
 
     private final List<EngineSession> sessions = new CopyOnWriteArrayList<>();
@@ -36,7 +36,7 @@ public abstract class EngineFlow implements ConsumerFlow, Revocable {
     private volatile boolean closed;
     private volatile Optional<FlowEnd> end = Optional.empty();
     private final AtomicBoolean left = new AtomicBoolean();
-    // What follows is guarded by the dispatch.
+    // The following fields are guarded by the dispatch monitor.
     private int inFlight;
     private long id;
     private Instant bound = Instant.EPOCH;
@@ -112,7 +112,10 @@ public abstract class EngineFlow implements ConsumerFlow, Revocable {
         return scan;
     }
 
-    /** Makes it examine messages one by one, as a selector does, so that it can skip some. Under the dispatch's monitor. */
+    /**
+     * Makes the flow examine messages one by one, as with a selector, so that it can skip some. Called under the
+     * dispatch monitor.
+     */
     void beginScanning(MessagePlaces places) {
         if (scan == null && !closed) {
             SelectorScan all = new SelectorScan(Selector.compile("TRUE"));
@@ -134,7 +137,7 @@ public abstract class EngineFlow implements ConsumerFlow, Revocable {
         sessions.remove(session);
     }
 
-    /** How many messages each of its sessions may have that are not presented; 0 on demand. */
+    /** Returns how many unpresented messages each session may have; 0 disables prefetching. */
     int prefetch(EndpointConfig config) {
         return request.prefetch().over(config.settings().prefetch()).ahead(config.kind());
     }
@@ -157,10 +160,10 @@ public abstract class EngineFlow implements ConsumerFlow, Revocable {
         return request.redelivery();
     }
 
-    /** What holds with a state of the endpoint's settings. */
+    /** The redelivery policy derived from one version of the endpoint's settings. */
     private record Policy(EndpointConfig config, DeliveryPolicy policy) {}
 
-    /** It is bound now, as the endpoint's flow of that number. */
+    /** Records that the flow is bound, with its id on the endpoint. */
     void bound(long number, Instant now) {
         id = number;
         bound = now;
@@ -179,9 +182,9 @@ public abstract class EngineFlow implements ConsumerFlow, Revocable {
     }
 
     /**
-     * As administrators see it.
+     * Returns the flow's view for the management API.
      *
-     * @param buffered asked for each of its sessions
+     * @param buffered returns the number of messages prefetched for a session
      */
     FlowView view(EndpointConfig config, boolean active, ToIntFunction<EngineSession> buffered) {
         int ahead = 0;

@@ -26,8 +26,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of delivery. One thread receives; signals, settlements and the end come from any. Its state is in volatile fields;
- * what it holds in flight is guarded by the {@link DispatchMonitor}.
+ * A serial stream of deliveries from one flow. One thread receives, and any thread may signal, settle or close. Its own
+ * state is volatile, and the {@link DispatchMonitor} guards its deliveries in flight.
  */
 final class EngineSession implements ConsumerSession {
     private static final System.Logger LOG = SafeLogger.of(EngineSession.class);
@@ -94,7 +94,7 @@ final class EngineSession implements ConsumerSession {
         }
     }
 
-    /** Waits for a signal; false when the time is over or the thread was interrupted. */
+    /** Waits for a signal. Returns false on a timeout or an interrupt. */
     private boolean park(long deadlineNanos) {
         parked = Thread.currentThread();
         try {
@@ -188,7 +188,10 @@ final class EngineSession implements ConsumerSession {
         return scan == null ? handOver.claim(this) : new SelectiveClaim(dispatch, this, scan).claim(timedOut);
     }
 
-    /** Reads a claimed message; null if it can't be delivered: the next may. */
+    /**
+     * Reads a claimed message and creates its delivery. Returns null if it cannot be delivered, and the caller then
+     * tries the next.
+     */
     private @Nullable EngineDelivery take(long msgId) {
         boolean done = false;
         try {
@@ -204,7 +207,7 @@ final class EngineSession implements ConsumerSession {
         }
     }
 
-    /** Reads a claimed message; null if it is damaged, or was taken away meanwhile. */
+    /** Reads a claimed message. Returns null if it is corrupt or was removed meanwhile. */
     private @Nullable StoredContent read(long msgId) {
         try {
             StoredContent stored = handOver.read(msgId);
@@ -229,14 +232,20 @@ final class EngineSession implements ConsumerSession {
         }
     }
 
-    /** A damaged message is isolated; the rest goes on [LOG.md L11]. One taken away while it was read is no fault. */
+    /**
+     * Holds a corrupt message, so that the others are still delivered [LOG.md L11]. A message removed during the read
+     * is not an error.
+     */
     private void hold(long msgId, String what, @Nullable Throwable cause) {
         if (handOver.hold(this, msgId)) {
             LOG.log(System.Logger.Level.ERROR, "message held: " + what, cause);
         }
     }
 
-    /** Takes a message that was read, unless its time has come. */
+    /**
+     * Creates the delivery of a message that was read. A message that has expired or reached its delivery limit is
+     * dead-lettered instead.
+     */
     private @Nullable EngineDelivery take(StoredContent stored, Message message) {
         MessageSlot slot = stored.slot();
         Placement placement = dispatch.placement(slot);
@@ -254,7 +263,7 @@ final class EngineSession implements ConsumerSession {
         return handOver.keyGate().admits(this, slot.msgId(), message) ? take(slot, placement, outlook, message) : null;
     }
 
-    /** Why the message is not to be presented any more; null if it is. */
+    /** Returns why the message must be dead-lettered, or null if it may be presented. */
     private @Nullable DeathReason death(Placement placement, Outlook outlook) {
         long expirationMillis = placement.expirationMillis();
         if (expirationMillis != 0 && dispatch.context().clock().millis() >= expirationMillis) {
@@ -285,9 +294,10 @@ final class EngineSession implements ConsumerSession {
     }
 
     /**
-     * Has the log say something first [LOG.md L24].
+     * Stores a delivery mark in the log, and waits for the outcome [LOG.md L24].
      *
-     * @throws BrokerException if that is refused, or its outcome is not known: what it said may then have to be taken back there
+     * @throws BrokerException if the write is rejected or its outcome is unknown; in the latter case the mark may have
+     *     to be withdrawn
      */
     private static void announce(Announcement announcement, EngineDelivery delivery) {
         CommitOutcome outcome = delivery.session()
@@ -331,7 +341,10 @@ final class EngineSession implements ConsumerSession {
         signal();
     }
 
-    /** Something may be there for it, or its flow has ended. Any thread; never under the dispatch's monitor. */
+    /**
+     * Wakes the session, because a message may be available or its flow has ended. Any thread may call this, but never
+     * under the dispatch monitor.
+     */
     void signal() {
         unpark();
         runWakeUp();
@@ -353,7 +366,8 @@ final class EngineSession implements ConsumerSession {
         try {
             dispatch.context().wakeUps().execute(runnable);
         } catch (RejectedExecutionException e) {
-            // The server is stopping or has no thread: whoever else waits may have one.
+            // The server is stopping or has no free thread. Pass the signal to another waiting session, which may have
+            // a thread.
             LOG.log(System.Logger.Level.DEBUG, "wake-up refused", e);
             handOver.stopWaiting(this);
         }
@@ -393,7 +407,9 @@ final class EngineSession implements ConsumerSession {
         return dispatch.context().sink().fail(delivery);
     }
 
-    /** The same from the committer's thread, which never puts anything into its own intake [LOG.md L5]. */
+    /**
+     * Stores a failed attempt from another thread, because the committer must never add to its own intake [LOG.md L5].
+     */
     void countSoon(EngineDelivery delivery) {
         try {
             dispatch.context().wakeUps().execute(() -> count(delivery));
@@ -403,7 +419,10 @@ final class EngineSession implements ConsumerSession {
         }
     }
 
-    /** The unit it was in was rejected: the application has it still, and so it is to be marked. */
+    /**
+     * Handles a delivery whose acknowledgement was rejected. The application still holds it, so it must be marked in
+     * the log.
+     */
     void presentedAgain(EngineDelivery delivery) {
         if (!delivery.wasSent()) {
             dispatch.context().sink().presented(delivery);
@@ -425,7 +444,7 @@ final class EngineSession implements ConsumerSession {
         close(EngineDelivery::fail);
     }
 
-    /** Closes the session and passes its unsettled deliveries to {@code returning}. */
+    /** Closes the session and passes its unsettled deliveries to {@code unsettledHandler}. */
     void close(Consumer<EngineDelivery> returning) {
         if (closed) {
             return;
@@ -445,7 +464,7 @@ final class EngineSession implements ConsumerSession {
         return closed;
     }
 
-    /** Whether nothing is presented here any more. */
+    /** Returns whether the session or its flow is closed. */
     boolean isOver() {
         return closed || flow.isClosed();
     }

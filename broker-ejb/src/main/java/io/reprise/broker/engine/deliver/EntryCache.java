@@ -6,9 +6,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries used last, bounded by what they hold. By recency, not by frequency: a log is walked through, so what was read most is what
- * nobody wants any more, and a cache that keeps that (as TinyLFU does) drops what was read ahead before it is used. Thread-safe:
- * guarded by its own monitor, held for microseconds.
+ * A size-bounded LRU cache of log entries. Eviction is by recency, not frequency, because a log is read sequentially: a
+ * frequency-based policy such as TinyLFU would keep consumed entries and evict read-ahead entries before their use.
+ * Thread-safe; its monitor is held only briefly.
  */
 final class EntryCache {
     private final long maxBytes;
@@ -17,13 +17,13 @@ final class EntryCache {
     private long bytes;
 
     /**
-     * @param maxBytes how much it may hold; one entry it holds in any case, unless that is 0
+     * @param maxBytes the size limit; unless it is 0, the cache always keeps at least one entry
      */
     EntryCache(long maxBytes) {
         this.maxBytes = maxBytes;
     }
 
-    /** How much may be put in ahead of its use, so that what is wanted first is still there. */
+    /** Returns how much may be read ahead without evicting the entry that is needed first. */
     long aheadBytes() {
         return maxBytes / 4;
     }

@@ -3,8 +3,9 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.collection.PackedMap;
 
 /**
- * Holds what becomes of messages to the table of {@link DeliveryFact}. Only asked while assertions are enabled, as in tests: it then
- * remembers where each message was that is not free. Not thread-safe: guarded by its {@link DispatchMonitor}.
+ * Checks the state changes of messages against the transitions that {@link DeliveryState} allows. It is called only
+ * from assertions, as in tests, and then records the state of each message that is not free. Guarded by the {@link
+ * DispatchMonitor}.
  */
 final class FactBook {
     private final String endpoint;
@@ -15,10 +16,10 @@ final class FactBook {
     }
 
     /**
-     * This is true of the message now.
+     * Records a message's new state.
      *
-     * @return true
-     * @throws AssertionError if it can't be, after what was true before
+     * @return always true, for use in an {@code assert} statement
+     * @throws AssertionError if the transition is illegal
      */
     boolean holds(long msgId, DeliveryFact now) {
         DeliveryFact before = DeliveryFact.values()[(int) known.getOrDefault(msgId, DeliveryFact.FREE.ordinal())];

@@ -4,7 +4,10 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 
-/** Stands for no message. Acknowledging it has no effect in the ownership epoch of its token, and rejects the unit in any other. */
+/**
+ * A fencing token in the form of a delivery without a message. Acknowledging it has no effect in the ownership epoch of
+ * its token, and rejects the work unit in any other.
+ */
 public class Fence implements Delivery {
     private final long token;
 

@@ -13,16 +13,18 @@ import org.roaringbitmap.longlong.LongIterator;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
- * What of a backlog anybody may take next: the highest priority first, within it in the order of ids; of a partitioned queue by
- * partition. One that was taken keeps its priority and partition until it comes back to its place or is forgotten. Not thread-safe:
- * guarded by its {@link DispatchMonitor}.
+ * The messages of a backlog that are ready for delivery, ordered by priority and then by id, and grouped by partition
+ * on a partitioned queue. The priority and partition of a taken message are remembered until it is put back or removed.
+ * Guarded by the {@link DispatchMonitor}.
  */
 final class FreeMessages {
     static final long NONE = -1;
 
     /** By partition, then by priority. All endpoints have a partition 0. */
     private final List<Roaring64Bitmap[]> partitions = new ArrayList<>(List.<Roaring64Bitmap[]>of(empty()));
-    /** The lanes of those that are not free; that of the default priority in partition 0 is what most have, and is not kept. */
+    /**
+     * The lanes of the messages that are not free. The usual lane, the default priority in partition 0, is not stored.
+     */
     private final PackedMap lanes = new PackedMap();
 
     private final SelectorRouter router = new SelectorRouter(this);
@@ -100,12 +102,14 @@ final class FreeMessages {
         return NONE;
     }
 
-    /** Of an endpoint without partitions, the last of that priority; {@link #NONE} if there is none. */
+    /** Returns the last free message of a priority, or {@link #NONE}. Only for endpoints without partitions. */
     long last(int priority) {
         return hasAny(priority) ? ids(priority).last() : NONE;
     }
 
-    /** @param lane its priority and its partition are what counts */
+    /**
+     * @param lane only its priority and partition are used
+     */
     void add(int lane, long msgId) {
         int partition = Lanes.partition(lane);
         while (partitions.size() <= partition) {
@@ -123,7 +127,7 @@ final class FreeMessages {
         router.freed(priority, msgId);
     }
 
-    /** One that is not free now, but may become so. */
+    /** Records the lane of a message that is not free now, but may become free. */
     void addTaken(int lane, long msgId) {
         int kept = Lanes.ofPartition(Lanes.priority(lane), Lanes.partition(lane));
         if (kept != Message.DEFAULT_PRIORITY) {
@@ -131,14 +135,14 @@ final class FreeMessages {
         }
     }
 
-    /** One that was taken is back at its place. */
+    /** Makes a taken message free again, at its original position. */
     void putBack(long msgId) {
         int lane = laneOf(msgId);
         lanes.remove(msgId);
         add(lane, msgId);
     }
 
-    /** A taken message is free again for expiry and administrators, but no session gets it before {@link #unpark}. */
+    /** Makes a taken message available to expiry and administrators, but not to sessions until {@link #unpark}. */
     void park(long takenMsgId) {
         parked.put(takenMsgId, 0);
     }
@@ -158,12 +162,15 @@ final class FreeMessages {
         return (int) lanes.getOrDefault(takenMsgId, Message.DEFAULT_PRIORITY);
     }
 
-    /** The partition of one that was taken. */
+    /** Returns the partition of a taken message. */
     int partitionOf(long takenMsgId) {
         return Lanes.partition(laneOf(takenMsgId));
     }
 
-    /** Of an endpoint without partitions, the first of that priority whose id is greater; {@link #NONE} if there is none. Takes nothing. */
+    /**
+     * Returns the first free message of a priority with a greater id, or {@link #NONE}, without taking it. Only for
+     * endpoints without partitions.
+     */
     long after(int priority, long msgId) {
         // Ids are often consecutive, and positioning an iterator costs far more than this test.
         if (contains(priority, msgId + 1)) {
@@ -173,7 +180,10 @@ final class FreeMessages {
         return ids.hasNext() ? ids.next() : NONE;
     }
 
-    /** Whether a message has had another priority than the default, so that delivery may not follow the log. Any thread. */
+    /**
+     * Returns whether any message has had a non-default priority, so that delivery order may differ from log order.
+     * Thread-safe.
+     */
     boolean hasPriorities() {
         return hasPriorities;
     }
@@ -200,7 +210,7 @@ final class FreeMessages {
         return Lanes.partition(lane) < partitions.size() && ids(lane).contains(msgId);
     }
 
-    /** Whether it is free, whatever its priority and partition. */
+    /** Returns whether a message is free, in any priority and partition. */
     boolean contains(long msgId) {
         return find(msgId) != LaneBounds.NONE || isParked(msgId);
     }
@@ -252,7 +262,7 @@ final class FreeMessages {
         return !ids(lane).isEmpty();
     }
 
-    /** The lowest id of all priorities; {@link #NONE} if there is none. */
+    /** Returns the lowest id of all priorities, or {@link #NONE}. */
     long oldest() {
         if (owners.areUsed()) {
             return earlier(bounds.first(), parked.firstKey().orElse(NONE));
@@ -266,7 +276,7 @@ final class FreeMessages {
         return oldest;
     }
 
-    /** Of an endpoint without partitions, whether one that is free comes before one that was taken. */
+    /** Returns whether a free message precedes a taken one in delivery order. Only for endpoints without partitions. */
     boolean hasBefore(long takenMsgId) {
         Roaring64Bitmap[] free = partitions.get(0);
         int own = Lanes.priority(laneOf(takenMsgId));
@@ -278,13 +288,13 @@ final class FreeMessages {
         return !free[own].isEmpty() && free[own].first() < takenMsgId;
     }
 
-    /** Takes one not younger than {@code lastMsgId}; {@link #NONE} if there is none. */
+    /** Takes the oldest message if its id is at most {@code lastMsgId}; otherwise returns {@link #NONE}. */
     long takeUpTo(long lastMsgId) {
         long oldest = oldest();
         return oldest != NONE && oldest <= lastMsgId && take(oldest) ? oldest : NONE;
     }
 
-    /** Takes this one, if it is free. */
+    /** Takes the given message, and returns whether it was free. */
     boolean take(long msgId) {
         int lane = find(msgId);
         if (lane != LaneBounds.NONE) {
@@ -318,7 +328,11 @@ final class FreeMessages {
         }
     }
 
-    /** It is no longer on the endpoint; {@code taken} says that it was not free. */
+    /**
+     * Removes a message that has left the endpoint.
+     *
+     * @param taken whether the message was not free
+     */
     void forget(long msgId, boolean taken) {
         if (!taken) {
             take(msgId);
@@ -329,7 +343,7 @@ final class FreeMessages {
         lanes.remove(msgId);
     }
 
-    /** How many; costs more the more there are. */
+    /** Returns the number of free messages. The cost grows with that number. */
     long size() {
         long size = 0;
         for (Roaring64Bitmap[] free : partitions) {

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a message of an endpoint gets to a session and back: claimed, read, taken, presented, given back. Sessions call it, on their own
- * threads. Guarded by the {@link DispatchMonitor}; sessions are signalled, and the log is asked, outside of it.
+ * The part of an endpoint's dispatch that sessions call on their own threads, to claim, read, present and return
+ * messages. Guarded by the {@link DispatchMonitor}. Signals and log access happen outside the monitor.
  */
 final class HandOver {
     private final DispatchMonitor monitor;
@@ -19,11 +19,11 @@ final class HandOver {
         this.keyGate = new KeyGate(monitor);
     }
 
-    // ---- looking and waiting ----
+    // ---- Claiming and waiting ----
 
     /**
-     * Takes the next message for a session, and more ahead for it; {@link FreeMessages#NONE} if there is none for it now. One
-     * taken ahead is out of nobody's reach: if others wait, they are signalled.
+     * Claims a session's next message and prefetches more. Returns {@link FreeMessages#NONE} if none is available.
+     * Other sessions can steal prefetched messages, so waiting ones are signalled.
      */
     long claim(EngineSession session) {
         long msgId;
@@ -43,15 +43,12 @@ final class HandOver {
         return msgId;
     }
 
-    /** Where a selector looks nothing is sent ahead: a selector sees what is free, and whoever it is for must find it there. */
+    /** Prefetching is off while any flow has a selector, because selectors see only free messages. */
     private int prefetch(EngineSession session) {
         return monitor.places().free().isWatched() ? 0 : session.flow().prefetch(monitor.config());
     }
 
-    /**
-     * The next free message that the selector of a session has not seen; null if there is none for it now. It stays free for
-     * everybody.
-     */
+    /** Returns the next free message that a session's selector has not examined, or null. The message stays free. */
     SelectorScan.@Nullable Step peek(EngineSession session, SelectorScan scan) {
         synchronized (monitor) {
             monitor.waiting().looks(session);
@@ -59,7 +56,7 @@ final class HandOver {
         }
     }
 
-    /** What the result of matching a message against all selectors depends on. */
+    /** The inputs that determine the result of matching a message against all selectors. */
     record Routing(SelectorRouter.Selectors selectors, int attempts) {}
 
     Routing routing(long msgId) {
@@ -90,7 +87,10 @@ final class HandOver {
         }
     }
 
-    /** Takes a message that the session's selector wants; false if somebody else has it, or the session may take none now. */
+    /**
+     * Claims a message that matches the session's selector. Returns false if it is no longer available, or the session
+     * may not take one now.
+     */
     boolean claimWanted(EngineSession session, SelectorScan scan, long msgId) {
         return monitor.tryChange(() -> {
             if (!monitor.mayTake(session)) {
@@ -109,21 +109,24 @@ final class HandOver {
         }
     }
 
-    /** A selector doesn't want what its session may have been signalled for: another may. */
+    /**
+     * Signals another session, because this session's selector did not match the message that it may have been woken
+     * for.
+     */
     void passOn() {
         monitor.change(() -> {});
     }
 
-    /** A peeked message could not be read: it is to be looked at again, by whoever comes first. */
+    /** Schedules a peeked message that could not be read to be examined again by the flow's next session. */
     void lookAgain(SelectorScan scan, long msgId) {
         monitor.change(() -> scan.lookAgain(monitor.places().free(), msgId));
     }
 
     /**
-     * Notes that the session waits: one who is not noted is never signalled, so that no message is left to somebody who
-     * doesn't look.
+     * Registers a session as waiting. Only registered sessions are signalled, so that no signal goes to a session that
+     * is not receiving.
      *
-     * @return false if there is something for it now, or never will be: it need not wait
+     * @return false if the session need not wait, because a message is available or the session has ended
      */
     boolean waits(EngineSession session) {
         synchronized (monitor) {
@@ -135,12 +138,12 @@ final class HandOver {
         }
     }
 
-    /** The session no longer waits; a signal it may have had goes to the next. */
+    /** Unregisters a waiting session, and passes any signal that it had on to the next. */
     void stopWaiting(EngineSession session) {
         monitor.change(() -> monitor.waiting().remove(session));
     }
 
-    /** A closed session no longer waits, and what was sent ahead to it goes back uncounted. */
+    /** Unregisters a closed session, and returns its prefetched messages uncounted. */
     void leave(EngineSession session) {
         monitor.changeForAll(() -> {
             monitor.waiting().remove(session);
@@ -148,7 +151,7 @@ final class HandOver {
         });
     }
 
-    // ---- taking ----
+    // ---- Delivering ----
 
     /** Reads a message for delivery; see {@link MessageReader#read(long)}. */
     @Nullable
@@ -178,11 +181,12 @@ final class HandOver {
         return keyGate;
     }
 
-    /** What is to be known of a claimed message before it is delivered. */
+    /** Returns the delivery history of a claimed message. */
     Outlook outlook(int priority, long msgId) {
         synchronized (monitor) {
             int soFar = monitor.places().attempts(msgId);
-            // What a replay has put here since an unclean stop was not presented before it, however old it is.
+            // A copy that a replay added after a crash cannot have been presented before the crash, however old its id
+            // is.
             boolean suspect = monitor.backlogs().isCopy(msgId)
                     ? msgId <= monitor.backlogs().suspectMsgId()
                     : monitor.horizon().isSuspect(priority, msgId);
@@ -195,8 +199,9 @@ final class HandOver {
     }
 
     /**
-     * The claimed message was read and is the session's; false if it was taken away meanwhile, or the session was closed: it closes
-     * before it asks what it has, so that nothing is handed to a closed one and forgotten.
+     * Attaches a delivery to its claim after the message was read. Returns false if the message was removed meanwhile
+     * or the session has ended. A session is marked as closed before it collects its deliveries, so none is left behind
+     * with a closed session.
      */
     boolean take(int priority, EngineDelivery delivery) {
         EngineSession session = delivery.session();
@@ -222,8 +227,8 @@ final class HandOver {
     }
 
     /**
-     * The delivery is presented now; false if its message was taken away meanwhile, or the session was closed. This is where a
-     * message that was sent ahead, or taken, becomes one that counts [spec 4.3].
+     * Presents a delivery. From here on it counts as an attempt. Returns false if its message was removed meanwhile,
+     * the session has ended or delivery is paused.
      */
     boolean present(EngineDelivery delivery) {
         return handOut(delivery, delivery::presentNow);
@@ -265,16 +270,19 @@ final class HandOver {
         monitor.changeForAll(() -> {});
     }
 
-    /** Deliveries presented to a session and not settled. */
+    /** Returns a session's unsettled deliveries. */
     List<EngineDelivery> presentedTo(EngineSession session) {
         synchronized (monitor) {
             return monitor.places().claims().presentedTo(session);
         }
     }
 
-    // ---- back ----
+    // ---- Returning ----
 
-    /** A delivery that nobody has seen goes back to its place uncounted; its mark, if there is one, is taken back first. */
+    /**
+     * Returns a delivery that was never presented, without counting it. If it is marked in the log, the mark is
+     * withdrawn first.
+     */
     void release(EngineDelivery delivery) {
         if (delivery.isMarked()) {
             returning(delivery, DeliveryFact.RETURNING);
@@ -284,7 +292,7 @@ final class HandOver {
         }
     }
 
-    /** A delivery's message goes back to its place uncounted, if it still is there and its session's. */
+    /** Frees a delivery's message without counting an attempt, if this delivery still holds the claim. */
     void releaseUnmarked(EngineDelivery delivery) {
         monitor.change(() -> {
             if (monitor.places().claims().isOf(delivery)) {
@@ -293,16 +301,16 @@ final class HandOver {
         });
     }
 
-    /** A message goes back to its place uncounted, if it still is this session's. */
+    /** Frees a message without counting an attempt, if this session still holds the claim. */
     void release(EngineSession session, long msgId) {
         monitor.change(() -> monitor.places().giveBack(session, msgId));
     }
 
     /**
-     * A delivery's message is on its way back to its place, and what was sent ahead to its session goes back too, uncounted, since it
-     * comes after it.
+     * Records that a delivery's message is being returned. The session's prefetched messages are also returned,
+     * uncounted, so that they cannot overtake it.
      *
-     * @param why {@code FAILED} or {@code RETURNING}
+     * @param state {@code FAILED} or {@code RETURNING}
      */
     void returning(EngineDelivery delivery, DeliveryFact why) {
         boolean nothingAhead;
@@ -318,8 +326,8 @@ final class HandOver {
     }
 
     /**
-     * Whether its message is with somebody else by now, or with its session once more: a replay began after it was delivered, failed, and
-     * the message came back. What is settled of it but by an acknowledgement says nothing then.
+     * Returns whether the delivery's message has been claimed again. This happens if a replay started after the
+     * delivery, failed, and restored the message. Only an acknowledgement of the old delivery then has an effect.
      */
     boolean isOvertaken(EngineDelivery delivery) {
         synchronized (monitor) {
@@ -327,7 +335,7 @@ final class HandOver {
         }
     }
 
-    /** A damaged message is kept out of the way; false if it was taken away meanwhile. */
+    /** Holds a corrupt message. Returns false if it was removed meanwhile. */
     boolean hold(EngineSession session, long msgId) {
         return monitor.tryChange(() -> monitor.places().hold(session, msgId));
     }

@@ -58,7 +58,8 @@ final class HeldDeadMessages {
     }
 
     /**
-     * Removes the oldest messages that fit the room together, and those with fewer attempts than {@code maxDeliveries}.
+     * Removes the oldest messages that together fit the capacity, and those with fewer attempts than {@code
+     * maxDeliveries}.
      *
      * @return whether any message was released
      */

@@ -32,10 +32,10 @@ final class IdIndex {
     private final FreeMessages free;
     private final long maxMessages;
 
-    /** Message, then the hashes of its two ids. */
+    /** Rows of message id and the hashes of the message's two ids. */
     private final PackedTable hashesOf = new PackedTable(1);
 
-    /** The {@link #key} and the message. */
+    /** Rows of {@link #key} and message id. */
     private final PackedTable byHash = new PackedTable(2);
 
     /** Per priority: every free message up to this one is indexed or {@link #late}. */

@@ -6,15 +6,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * In which backlog each live message of an endpoint is, by its id: what acknowledges it must name that [LOG.md L22]. Immutable.
+ * Maps the id of each message on an endpoint to its backlog generation, which an acknowledgement must name [LOG.md
+ * L22]. Immutable.
  *
- * @param ranges from which ids on which backlog
- * @param copies the backlog of a running replay's copies; 0 if none runs
- * @param suspectMsgId copies up to this one may have been presented before an unclean stop
- * @param holdsBack whether what is published now waits for the replay
+ * @param ranges the generation of each id range, by the range's first id
+ * @param replayGeneration the generation of a running replay's copies; 0 if no replay is running
+ * @param suspectMsgId copies up to this id may have been presented before a crash
+ * @param holdsBack whether newly published messages wait for the replay
  */
 record LiveBacklogs(TreeMap<Long, Integer> ranges, int copies, long suspectMsgId, boolean holdsBack) {
-    /** Of a new endpoint. */
+    /** The value for a new endpoint. */
     static final LiveBacklogs FIRST = new LiveBacklogs(new TreeMap<>(Map.of(0L, 1)), 0, 0, false);
 
     static LiveBacklogs of(EndpointState state) {
@@ -26,7 +27,7 @@ record LiveBacklogs(TreeMap<Long, Integer> ranges, int copies, long suspectMsgId
                 replay.state().holdsBack());
     }
 
-    /** 0 if there is none for the id. */
+    /** Returns the generation of a message id, or 0 if there is none. */
     int generationOf(long msgId) {
         Map.Entry<Long, Integer> from = ranges.floorEntry(msgId);
         return from == null ? 0 : from.getValue();
@@ -36,7 +37,7 @@ record LiveBacklogs(TreeMap<Long, Integer> ranges, int copies, long suspectMsgId
         return ranges.containsValue(generation);
     }
 
-    /** Whether the message is a copy that a running replay has put here. */
+    /** Returns whether the message is a copy added by a running replay. */
     boolean isCopy(long msgId) {
         return copies != 0 && generationOf(msgId) == copies;
     }

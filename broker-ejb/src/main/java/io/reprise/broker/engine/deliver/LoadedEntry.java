@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** A cached entry: its directory, its body unless only the head was read, and how often it was used. Thread-safe. */
+/** A cached log entry: its message slots, its body unless only the head was read, and its read count. Thread-safe. */
 public final class LoadedEntry {
     private static final int SLOT_WEIGHT_BYTES = 200;
 
@@ -15,7 +15,7 @@ public final class LoadedEntry {
     private final AtomicLong reads = new AtomicLong();
 
     /**
-     * @param messages the directory, in the order of ids
+     * @param messages the message slots, in id order
      * @param body must not be changed afterwards
      */
     public LoadedEntry(List<MessageSlot> messages, byte[] body) {
@@ -32,7 +32,7 @@ public final class LoadedEntry {
         return body;
     }
 
-    /** The length of the stored body that the directory describes. */
+    /** Returns the length of the stored body that the slots refer to. */
     int bodyBytes() {
         return bodyBytes;
     }
@@ -50,7 +50,7 @@ public final class LoadedEntry {
         return reads() * (bodyBytes / Math.max(1, messages.size()));
     }
 
-    /** The directory's slot of a message; null if it lists none (dead, and compacted away). */
+    /** Returns a message's slot, or null if the entry has none because compaction has removed it. */
     public @Nullable MessageSlot slot(long msgId) {
         int low = 0;
         int high = messages.size() - 1;
@@ -69,7 +69,7 @@ public final class LoadedEntry {
         return null;
     }
 
-    /** What it holds of the heap, about. */
+    /** Estimates the entry's heap usage. */
     public int weightBytes() {
         return (body == null ? 0 : bodyBytes) + messages.size() * SLOT_WEIGHT_BYTES + SLOT_WEIGHT_BYTES;
     }

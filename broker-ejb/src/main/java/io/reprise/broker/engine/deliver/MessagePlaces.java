@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
- * Where each message of an endpoint is: free, sent ahead, with a session, waiting, or out of reach; each in one place, as {@link
- * DeliveryFact} says. Not thread-safe: guarded by its {@link DispatchMonitor}.
+ * Tracks the {@link DeliveryState} of each message on an endpoint. A message is in exactly one collection: free,
+ * prefetched, claimed, delayed or undeliverable. Guarded by the {@link DispatchMonitor}.
  */
 final class MessagePlaces {
     private final Partitions partitions;
@@ -29,7 +29,7 @@ final class MessagePlaces {
     private final OutOfReach outOfReach = new OutOfReach();
     private final PackedMap attempts = new PackedMap();
     private final PackedMap oftenFailed = new PackedMap();
-    /** When replayed copies expire; of those that do. */
+    /** The expiry times of the replayed copies that expire. */
     private final PackedMap expirations = new PackedMap();
 
     private final BlockedKeys keys;
@@ -43,7 +43,7 @@ final class MessagePlaces {
         this.facts = new FactBook(endpoint);
     }
 
-    // ---- what the log says ----
+    // ---- Committed changes ----
 
     void placed(int lane, long msgId, boolean waits) {
         if (waits) {
@@ -55,7 +55,11 @@ final class MessagePlaces {
         assert facts.holds(msgId, fact(msgId));
     }
 
-    /** @param expirationMillis when it expires here, milliseconds of the epoch; 0 = never */
+    /**
+     * Adds a replayed copy.
+     *
+     * @param expirationMillis its expiry time on this endpoint, in epoch milliseconds; 0 for never
+     */
     void copied(int lane, long msgId, long expirationMillis, boolean waits) {
         if (expirationMillis != 0) {
             expirations.put(msgId, expirationMillis);
@@ -94,7 +98,7 @@ final class MessagePlaces {
         assert facts.holds(msgId, fact(msgId));
     }
 
-    /** The lane as it is served here. */
+    /** Maps a stored lane to the endpoint's current partition count. */
     private int servedIn(int lane) {
         return Lanes.ofPartition(lane, partitions.of(Lanes.partition(lane)));
     }
@@ -115,10 +119,14 @@ final class MessagePlaces {
         assert facts.holds(msgId, end);
     }
 
-    /** A message whose attempt failed is free again, at once or at its time, unless it is gone, or somebody has it already. */
+    /**
+     * Frees a message after a failed attempt, now or at {@code notBeforeMillis}, unless it was removed or has been
+     * claimed again.
+     */
     void failed(long msgId, int attemptsNow, long notBeforeMillis, long nowMillis) {
         if (claims.isHeld(msgId)) {
-            // What an earlier core's end counts: a session was quicker to take it than the log to say so.
+            // The count is for a delivery that a restart interrupted, and a session claimed the message before that
+            // count was stored.
             seen(msgId, attemptsNow);
         } else if (drop(msgId) || outOfReach.decided(msgId)) {
             if (attemptsNow == 0) {
@@ -130,13 +138,13 @@ final class MessagePlaces {
             }
             offer(msgId, notBeforeMillis, nowMillis);
         } else if (free.contains(msgId) || buffers.contains(msgId)) {
-            // It came back from before a replay, and only now its consumer lets go of it.
+            // The message was restored after a replay, and its earlier consumer has released it only now.
             seen(msgId, attemptsNow);
         }
         assert facts.holds(msgId, fact(msgId));
     }
 
-    /** So many deliveries were made of it before. */
+    /** Raises a message's attempt count to at least the given number. */
     void seen(long msgId, int deliveries) {
         if (attempts.raise(msgId, deliveries) >= EndpointSettings.STANDARD_DELIVERIES) {
             oftenFailed.put(msgId, deliveries);
@@ -148,7 +156,7 @@ final class MessagePlaces {
         return oftenFailed.firstKey();
     }
 
-    /** Nobody has seen its delivery. */
+    /** Frees a message whose delivery was never presented. */
     void unseen(long msgId) {
         if (drop(msgId)) {
             free.putBack(msgId);
@@ -156,7 +164,7 @@ final class MessagePlaces {
         assert facts.holds(msgId, fact(msgId));
     }
 
-    /** It waits until then; 0 = no longer. */
+    /** Delays a message until the given time. 0 ends the delay. */
     void delay(long msgId, long untilMillis) {
         if (!outOfReach.delaySeized(msgId, untilMillis)) {
             if (untilMillis == 0 && delays.remove(msgId)) {
@@ -171,7 +179,7 @@ final class MessagePlaces {
     void prepared(long msgId) {
         claims.acknowledged(msgId);
         if (!claims.prepare(msgId) && !drop(msgId)) {
-            // Delivered by an earlier core of this VPN, which was rebuilt since.
+            // The message was delivered before the VPN's state was rebuilt, so it has no claim.
             takeUnpresented(msgId);
         }
         outOfReach.doubt(msgId);
@@ -179,23 +187,29 @@ final class MessagePlaces {
         assert facts.holds(msgId, fact(msgId));
     }
 
-    // ---- what sessions do ----
+    // ---- Session operations ----
 
-    /** A session has closed. Its prepared deliveries are now in doubt, and keep only their keys waiting. */
+    /**
+     * Cleans up after a closed session. Its prepared deliveries stay in doubt, and from now on block only their own
+     * keys.
+     */
     void leave(EngineSession session) {
         buffers.giveBack(session);
         remote.forget(session);
         claims.preparedBy(session).forEach(this::drop);
     }
 
-    /** A claimed message waits for an earlier one of its key. */
+    /** Parks a claimed message that must wait for an earlier one with the same key. */
     void park(long claimedMsgId) {
         drop(claimedMsgId);
         free.park(claimedMsgId);
         assert facts.holds(claimedMsgId, fact(claimedMsgId));
     }
 
-    /** Takes the next for a session. Of partitions nothing is sent ahead: they would stay with their session. */
+    /**
+     * Claims a session's next message. A partitioned queue does not prefetch, because that would pin partitions to the
+     * session.
+     */
     long claimNext(EngineSession session, int prefetch, int hungry) {
         long msgId = partitions.areUsed() ? free.takeNext(session) : buffers.next(session, prefetch, hungry);
         if (msgId != FreeMessages.NONE) {
@@ -204,7 +218,7 @@ final class MessagePlaces {
         return msgId;
     }
 
-    /** Takes this one, if it is free. */
+    /** Claims the given message, and returns whether it was free. */
     boolean claimFree(EngineSession session, long msgId) {
         boolean taken = free.take(msgId);
         if (taken) {
@@ -219,7 +233,7 @@ final class MessagePlaces {
         assert facts.holds(msgId, fact(msgId));
     }
 
-    /** Whether there is something for a session, if it may take any. */
+    /** Returns whether a message is available for a session, regardless of whether the session may take one now. */
     boolean hasAnyFor(EngineSession session) {
         if (partitions.areUsed()) {
             return free.hasAnyFor(session);
@@ -232,7 +246,6 @@ final class MessagePlaces {
         return buffers.isAnythingLeft();
     }
 
-    /** A claimed one was read. */
     void read(EngineDelivery delivery) {
         claims.read(delivery.msgId(), delivery);
     }
@@ -258,7 +271,7 @@ final class MessagePlaces {
         assert facts.holds(msgId, fact(msgId));
     }
 
-    /** Out of the way, as damaged; false if it is not the session's. */
+    /** Holds a corrupt message. Returns false if the session has not claimed it. */
     boolean hold(EngineSession session, long msgId) {
         boolean held = claims.isOf(session, msgId) && drop(msgId) && outOfReach.hold(msgId);
         if (held) {
@@ -274,7 +287,7 @@ final class MessagePlaces {
         return seized;
     }
 
-    // ---- what administrators and duties do ----
+    // ---- Operations of administrators and background tasks ----
 
     List<Long> seize(int max, long lastMsgId) {
         buffers.giveBackAll();
@@ -349,7 +362,7 @@ final class MessagePlaces {
         return outOfReach.dead(reason).release(room, maxDeliveries, this::putBack);
     }
 
-    /** Those whose time has come are free. */
+    /** Frees the delayed messages that are due. */
     void takeDue(long nowMillis) {
         delays.takeDue(nowMillis, this::putBack);
     }
@@ -434,7 +447,7 @@ final class MessagePlaces {
         return buffers.contains(msgId) ? DeliveryFact.BUFFERED : DeliveryFact.FREE;
     }
 
-    /** It is free, or will be at its time. */
+    /** Frees a message now, or delays it until {@code notBeforeMillis}. */
     private void offer(long msgId, long notBeforeMillis, long nowMillis) {
         if (notBeforeMillis > nowMillis) {
             delays.add(msgId, notBeforeMillis);

@@ -18,8 +18,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads messages back through a bounded cache of entries: those just committed are still there, so live delivery reads
- * nothing, and a backlog of any size costs no more memory than the cache. Thread-safe; blocks for the database on a miss.
+ * Reads messages from the log through a bounded cache of entries. Newly committed entries are cached, so a consumer
+ * that keeps up causes no reads, and a backlog of any size needs no more memory than the cache. Thread-safe; a cache
+ * miss blocks on the database.
  */
 public final class MessageReader {
     private static final System.Logger LOG = SafeLogger.of(MessageReader.class);
@@ -34,7 +35,7 @@ public final class MessageReader {
     private final ScatteredReader scattered;
 
     /**
-     * @param cacheBytes how much the caches may hold together: three quarters entries, one quarter large content
+     * @param cacheBytes the total size of the caches: three quarters for entries, and one quarter for uploaded content
      */
     public MessageReader(VpnStore store, EntryIndex index, long cacheBytes) {
         this.store = store;
@@ -67,7 +68,7 @@ public final class MessageReader {
         return entry == null ? null : entry.slot(msgId);
     }
 
-    /** An entry was just committed: its readers are about to come. */
+    /** Caches an entry that was just committed, because its messages are about to be read. */
     public void committed(long commitNo, LoadedEntry entry) {
         cache.put(commitNo, entry);
     }
@@ -75,9 +76,10 @@ public final class MessageReader {
     /**
      * Reads a message.
      *
-     * @return null if the log no longer has it, or its entry's head is damaged
-     * @throws BrokerException {@code CORRUPT_BODY} if its bytes are damaged: it alone can't be delivered [LOG.md L11]
-     * @throws io.reprise.broker.engine.store.StoreUnavailableException if the database is away
+     * @return null if the log no longer has it, or its entry's head is corrupt
+     * @throws BrokerException {@code CORRUPT_BODY} if its content is corrupt, which affects only this message [LOG.md
+     *     L11]
+     * @throws io.reprise.broker.engine.store.StoreUnavailableException if the database is unavailable
      */
     public @Nullable StoredContent read(long msgId) {
         return read(msgId, true);
@@ -136,7 +138,7 @@ public final class MessageReader {
         return content != null && EntryCodec.crc32c(content, 0, content.length) == range.crc32c() ? content : null;
     }
 
-    /** Reads a message's directory slot only. */
+    /** Reads only a message's metadata. */
     public @Nullable MessageSlot slot(long msgId) {
         LoadedEntry entry = entryAt(index.find(msgId), true);
         return entry == null ? null : entry.slot(msgId);
@@ -148,7 +150,7 @@ public final class MessageReader {
         }
         LoadedEntry entry = cache.get(at.commitNo());
         if (entry == null) {
-            // Not inside the cache's own lock: it fills others too.
+            // Load outside the cache's lock, because read-ahead also inserts other entries.
             entry = loads.load(at.commitNo(), () -> load(at, mayReadAhead));
         }
         if (entry != null) {
@@ -157,7 +159,10 @@ public final class MessageReader {
         return entry;
     }
 
-    /** The bytes of a message whose slot and entry body are known; also for prepared messages, which have no id yet. */
+    /**
+     * Returns the content of a message, given its slot and its entry's body. This also works for prepared messages,
+     * which have no id yet.
+     */
     public byte[] content(byte[] body, MessageSlot slot) {
         BodyLocation location = slot.body();
         UploadRef upload = location.upload();

@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.deliver;
 
 /**
- * Has messages that wait for their time offered again when it comes. Any thread calls it; the {@link DispatchMonitor} guards which
- * time is set.
+ * Frees delayed messages when they are due. Thread-safe; the {@link DispatchMonitor} guards the record of pending
+ * timers.
  */
 final class OfferTimer {
     private final DispatchMonitor monitor;
@@ -11,7 +11,7 @@ final class OfferTimer {
         this.monitor = monitor;
     }
 
-    /** Has those whose time comes first offered again then. */
+    /** Sets a timer for the earliest due time, unless an earlier timer is pending. */
     void schedule() {
         long dueMillis;
         synchronized (monitor) {
@@ -31,7 +31,7 @@ final class OfferTimer {
         schedule();
     }
 
-    /** Those whose time has come are free; also for times that the clock has jumped over. */
+    /** Frees the delayed messages that are due, including those that became due through a clock jump. */
     void offerDue() {
         boolean due;
         synchronized (monitor) {

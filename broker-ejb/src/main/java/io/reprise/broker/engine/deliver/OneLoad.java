@@ -7,13 +7,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads once what several threads want at the same time: the first loads it, the others wait for that. Thread-safe; no lock is
- * held while something is loaded.
+ * Merges concurrent loads of the same key: the first thread loads the value, and the others wait for its result.
+ * Thread-safe; no lock is held during a load.
  */
 final class OneLoad<K, V extends @Nullable Object> {
     private final ConcurrentHashMap<K, CompletableFuture<V>> loading = new ConcurrentHashMap<>();
 
-    /** Loads it, or waits for who does; what fails for one fails for all of them. */
+    /** Loads a value, or waits for the load in progress. A failure is thrown to all waiting threads. */
     V load(K key, Supplier<V> loader) {
         CompletableFuture<V> mine = new CompletableFuture<>();
         CompletableFuture<V> other = loading.putIfAbsent(key, mine);

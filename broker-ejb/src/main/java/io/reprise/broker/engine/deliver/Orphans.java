@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * Deliveries that a replay's start or end took from consumers who had seen them: where such a message comes back that attempt counts, also
- * if it was too short to be marked in the log. Not thread-safe: guarded by its {@link DispatchMonitor}.
+ * Presented deliveries that became void when a replay started or ended. If such a message is restored, its attempt
+ * counts, even if it was too short to be marked in the log. Guarded by the {@link DispatchMonitor}.
  */
 final class Orphans {
     private final Map<AckRef, Integer> deliveries = new HashMap<>(0);
@@ -18,7 +18,10 @@ final class Orphans {
         presented.forEach(delivery -> deliveries.merge(delivery.ref(), delivery.deliveryCount(), Math::max));
     }
 
-    /** Tells {@code each} the id and the deliveries of those that are back, and forgets them, and those that won't come back. */
+    /**
+     * Passes the id and delivery count of each restored message to {@code action}. Keeps only the messages that are
+     * still set aside.
+     */
     void comeBack(EndpointState state, BiConsumer<Long, Integer> each) {
         deliveries.entrySet().removeIf(orphan -> {
             AckRef ref = orphan.getKey();

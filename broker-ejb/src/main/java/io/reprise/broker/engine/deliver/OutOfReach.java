@@ -10,29 +10,29 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages that are on the endpoint and that no session has or can have. Not thread-safe: guarded by its
- * {@link DispatchMonitor}.
+ * The messages on an endpoint that cannot currently be delivered to any session. Guarded by the {@link
+ * DispatchMonitor}.
  */
 final class OutOfReach {
-    /** Acknowledged in a prepared branch that is not decided. */
+    /** Messages acknowledged in a prepared branch that is not yet committed or rolled back. */
     private final Set<Long> inDoubt = new HashSet<>();
-    /** Damaged ones: not offered, not lost [LOG.md L11]. */
+    /** Corrupt messages, which are kept but not delivered [LOG.md L11]. */
     private final Set<Long> held = new HashSet<>();
-    /** Dead ones that have nowhere to go [spec 4.3]. */
+    /** Messages that have expired or reached their delivery limit, and could not be dead-lettered. */
     private final HeldDeadMessages expired = new HeldDeadMessages();
 
     private final HeldDeadMessages exhausted = new HeldDeadMessages();
-    /** Their removal is on its way to the log; with the time until which they waited, 0 = none. */
+    /** Messages reserved for removal, each with the due time of its delay, or 0 if it had none. */
     private final Map<Long, Long> seized = new HashMap<>();
 
-    /** A branch has it: whoever has seized it has it no more. */
+    /** Marks a message as acknowledged in a prepared branch, which cancels any reservation for removal. */
     void doubt(long msgId) {
         seized.remove(msgId);
         takeDead(msgId);
         inDoubt.add(msgId);
     }
 
-    /** The branch is decided; whether it was in doubt. */
+    /** Records that the message's branch has completed, and returns whether the message was in doubt. */
     boolean decided(long msgId) {
         return inDoubt.remove(msgId);
     }
@@ -41,7 +41,11 @@ final class OutOfReach {
         return held.add(msgId);
     }
 
-    /** @param dueMillis until when it waited; 0 if it was free */
+    /**
+     * Reserves a message for removal.
+     *
+     * @param dueMillis the due time of its delay; 0 if it was free
+     */
     boolean seize(long msgId, long dueMillis) {
         return seized.put(msgId, dueMillis) == null;
     }
@@ -50,12 +54,12 @@ final class OutOfReach {
         return seized.containsKey(msgId);
     }
 
-    /** A seized one would wait until then if it were not removed; false if it is not seized. */
+    /** Sets the due time that applies if a reserved message is restored. Returns false if it is not reserved. */
     boolean delaySeized(long msgId, long untilMillis) {
         return seized.replace(msgId, untilMillis) != null;
     }
 
-    /** Seizes dead and damaged ones not younger than {@code lastMsgId}, at most so many. */
+    /** Reserves up to {@code max} held messages with ids up to {@code lastMsgId}. */
     List<Long> seizeHeld(long lastMsgId, int max) {
         List<Long> taken = Stream.concat(
                         Stream.concat(expired.ids().limit(max), exhausted.ids().limit(max)), held.stream())
@@ -70,12 +74,12 @@ final class OutOfReach {
         return taken;
     }
 
-    /** Whether it was dead and held; it is here no more. */
+    /** Removes a message that could not be dead-lettered, and returns whether it was present. */
     boolean takeDead(long msgId) {
         return expired.remove(msgId) || exhausted.remove(msgId);
     }
 
-    /** It was not removed after all; until when it waited, 0 if it was free; null if it was not seized. */
+    /** Cancels a reservation. Returns the message's due time, 0 if it was free, or null if it was not reserved. */
     @Nullable
     Long restore(long msgId) {
         return seized.remove(msgId);
@@ -89,12 +93,12 @@ final class OutOfReach {
         return expired.size() + exhausted.size() > 0;
     }
 
-    /** Whether it was dead or damaged, and held; it is here no more. */
+    /** Removes a held message of either kind, and returns whether it was present. */
     boolean takeHeld(long msgId) {
         return takeDead(msgId) || held.remove(msgId);
     }
 
-    /** What is true of it, if it is here; else null. */
+    /** Returns a message's state, or null if it is not in this collection. */
     @Nullable
     DeliveryFact fact(long msgId) {
         if (inDoubt.contains(msgId)) {
@@ -110,7 +114,7 @@ final class OutOfReach {
         return expired.contains(msgId) || exhausted.contains(msgId);
     }
 
-    /** It is no longer on the endpoint; whether it was here. */
+    /** Removes a message that has left the endpoint, and returns whether it was present. */
     boolean forget(long msgId) {
         return inDoubt.remove(msgId) || held.remove(msgId) || takeDead(msgId) || seized.remove(msgId) != null;
     }
@@ -119,7 +123,7 @@ final class OutOfReach {
         return inDoubt.size();
     }
 
-    /** Damaged ones and dead ones with nowhere to go. */
+    /** Returns the number of messages that are corrupt or could not be dead-lettered. */
     int held() {
         return held.size() + expired.size() + exhausted.size();
     }

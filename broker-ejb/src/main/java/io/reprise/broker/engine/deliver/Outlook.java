@@ -3,15 +3,15 @@ package io.reprise.broker.engine.deliver;
 import java.util.OptionalInt;
 
 /**
- * What is known of a claimed message before it is delivered [LOG.md L24].
+ * The delivery history of a claimed message [LOG.md L24].
  *
- * @param attempts deliveries counted so far
- * @param isBeyond whether deliveries may come as far as to it only once the log says so
- * @param suspect whether it may have been in flight when the broker last stopped uncleanly
- * @param strikes present if it was open on a lost remote connection
+ * @param attempts the deliveries counted so far
+ * @param isBeyondHorizon whether the delivery horizon must be advanced in the log before the message is delivered
+ * @param suspect whether the message may have been in flight when the broker last crashed
+ * @param strikes present if the message was open on a lost remote connection
  */
 record Outlook(int attempts, boolean isBeyond, boolean suspect, OptionalInt strikes) {
-    /** Whether this delivery must be in the log before it is presented. */
+    /** Returns whether this delivery must be marked in the log before it is presented. */
     boolean mustMark() {
         return attempts > 0 || suspect;
     }

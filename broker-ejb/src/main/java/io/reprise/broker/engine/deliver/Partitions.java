@@ -9,10 +9,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which flow gets which partition of a queue, and which session is at work on it [spec 1.4, ADR 0010]. Partitions are dealt out evenly;
- * when flows come and go as few move as possible. Whoever has one now, nobody takes from it while another session has something of it
- * that is not settled: so its messages are handled one after another, whoever handles them. Not thread-safe: guarded by its
- * {@link DispatchMonitor}.
+ * Assigns the partitions of a queue to flows, and tracks which session is processing each [ADR 10]. Partitions are
+ * distributed evenly, and as few as possible move when flows bind or unbind. No session takes from a partition while
+ * another session has unsettled messages of it, which preserves order across a reassignment. Guarded by the {@link
+ * DispatchMonitor}.
  */
 final class Partitions {
     private @Nullable EngineFlow[] owners = {};
@@ -28,7 +28,7 @@ final class Partitions {
         }
     }
 
-    /** Deals so many partitions out to the flows; 0 for a queue that has none. */
+    /** Assigns the partitions to the flows. The count is 0 for a queue without partitions. */
     void deal(int count, List<EngineFlow> flows) {
         owners = Arrays.copyOf(owners, count);
         Map<EngineFlow, Integer> shares = shares(count, flows);
@@ -51,7 +51,7 @@ final class Partitions {
         }
     }
 
-    /** How many each gets; those that have most already get the odd ones. */
+    /** Returns the number of partitions for each flow. The remainder goes to the flows that already have the most. */
     private Map<EngineFlow, Integer> shares(int count, List<EngineFlow> flows) {
         Map<EngineFlow, Integer> shares = new HashMap<>();
         List<EngineFlow> byWhatTheyHave = new ArrayList<>(flows);
@@ -70,7 +70,7 @@ final class Partitions {
         return Optional.ofNullable(owners[partition]);
     }
 
-    /** Whether the queue has any. */
+    /** Returns whether the queue is partitioned. */
     boolean areUsed() {
         return owners.length > 0;
     }
@@ -79,13 +79,16 @@ final class Partitions {
         return held(flow) > 0;
     }
 
-    /** How many flows have one. */
+    /** Returns the number of flows that have at least one partition. */
     int flows() {
         return (int)
                 Arrays.stream(owners).filter(owner -> owner != null).distinct().count();
     }
 
-    /** Where a message of that partition number is kept; it may come from a queue that has more. */
+    /**
+     * Maps a stored partition number to one of this queue's partitions. The message may come from a queue with more
+     * partitions.
+     */
     int of(int partition) {
         return areUsed() ? partition % owners.length : 0;
     }
@@ -99,7 +102,7 @@ final class Partitions {
         atWork.computeIfAbsent(partition, none -> new AtWork(session)).messages++;
     }
 
-    /** A message of it is settled, or back in its place. */
+    /** Records that a message of the partition was settled or returned. */
     void gaveUp(int partition) {
         AtWork now = atWork.get(partition);
         if (now != null && --now.messages == 0) {

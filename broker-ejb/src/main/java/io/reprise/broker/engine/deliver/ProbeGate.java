@@ -9,8 +9,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what one remote connection may send. A doubted message goes alone, as a <em>probe</em>, so that losing the connection again
- * implicates no other message. See docs/guarantees.md. Guarded by the {@link EngineConnection}.
+ * Decides what one remote connection may send. A message that was open on a lost connection is <em>doubted</em>. It is
+ * sent alone, as a <em>probe</em>, so that losing the connection again implicates no other message. See
+ * docs/guarantees.md. Guarded by the {@link EngineConnection}.
  */
 final class ProbeGate {
     private static final long MAX_PAUSE_MILLIS = 60_000;
@@ -78,7 +79,7 @@ final class ProbeGate {
         blocked.remove(link);
     }
 
-    /** A delivery is no longer open. */
+    /** Records that a delivery is no longer open. */
     void answered(EngineDelivery delivery) {
         if (delivery == probe) {
             probe = null;
@@ -94,7 +95,7 @@ final class ProbeGate {
         return delivery == probe;
     }
 
-    /** The link has no doubted message to send, or no credit. */
+    /** Stops a link from waiting, because it has no doubted message to send, or no credit. */
     void withdraw(RemoteLink link) {
         blocked.remove(link);
         if (candidates.remove(link) != null) {

@@ -3,19 +3,19 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.state.EntryIndex;
 
 /**
- * How much to read on a cache miss. It depends on how much the preceding entries were used, so a dense backlog is read in
- * large steps and a sparse one message by message.
+ * How much to read on a cache miss. It depends on how much the preceding entries were used, so a dense backlog is read
+ * in large steps and a sparse one message by message.
  *
- * @param entries at most so many, including the missing one
- * @param bytes no further entry is read after so many
+ * @param entries the maximum number of entries, including the missing one
+ * @param bytes the size after which no further entry is read
  */
 record ReadAhead(int entries, long bytes) {
     static final ReadAhead NONE = new ReadAhead(1, 0);
 
-    /** A statement takes about as long as the transfer of so many bytes. */
+    /** The overhead of one SQL statement, expressed as the bytes that could be transferred in the same time. */
     static final int STATEMENT_BYTES = 64 << 10;
 
-    /** The same for each row of a result. */
+    /** The overhead of one result row, in the same unit. */
     private static final int ROW_BYTES = 4 << 10;
 
     private static final int MAX_ENTRIES = 64;

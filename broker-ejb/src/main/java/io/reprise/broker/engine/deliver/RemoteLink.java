@@ -181,7 +181,9 @@ final class RemoteLink implements RemoteSession {
         }
     }
 
-    /** Returns the open deliveries doubted. A consumer whose flow the broker ended is not to blame. */
+    /**
+     * Returns the open deliveries to the endpoint as doubted. No strike is counted if the broker itself ended the flow.
+     */
     void doubtOpen(boolean blame) {
         boolean strike = blame && session.flow().end().isEmpty();
         for (EngineDelivery delivery : List.copyOf(open)) {

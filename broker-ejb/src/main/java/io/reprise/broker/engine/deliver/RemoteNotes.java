@@ -9,7 +9,11 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What remote consumers have done with the messages of an endpoint. Guarded by the {@link DispatchMonitor}. */
+/**
+ * Records the lost connections and releases of an endpoint's messages at remote consumers. A message gets a
+ * <em>strike</em> each time it is the oldest open delivery on a lost connection; see docs/guarantees.md. Guarded by the
+ * {@link DispatchMonitor}.
+ */
 final class RemoteNotes {
     private static final int ALARM_STRIKES = 10;
 
@@ -29,7 +33,7 @@ final class RemoteNotes {
         }
     }
 
-    /** Empty if the message is not doubted. */
+    /** Returns a message's strikes; empty if it was never marked as doubted. */
     OptionalInt strikes(long msgId) {
         int known = (int) strikes.getOrDefault(msgId, -1);
         return known < 0 ? OptionalInt.empty() : OptionalInt.of(known);

@@ -15,7 +15,10 @@ final class RemoteReturns {
         this.timer = timer;
     }
 
-    /** Returns a delivery that was open when its connection ended. The message is offered again once the doubt is stored. */
+    /**
+     * Returns a delivery that was open when its connection ended. The message is offered again once it is stored as
+     * doubted.
+     */
     void doubt(EngineDelivery delivery, boolean strike, boolean probe) {
         if (!delivery.isPresented()) {
             return;

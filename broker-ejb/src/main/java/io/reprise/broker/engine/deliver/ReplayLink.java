@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 
 /**
- * From delivery to what keeps replays going. What is there to be told is said once, before anyone is served; until then nobody is.
- * Thread-safe.
+ * Lets delivery wake the replay feeders, and records stalled replays. The listener is set once, before clients are
+ * served; earlier wake-ups are ignored. Thread-safe.
  */
 public final class ReplayLink {
     private volatile LongConsumer steps = endpointId -> {};
@@ -16,7 +16,10 @@ public final class ReplayLink {
 
     private record Stall(String reason, long alarmMillis) {}
 
-    /** Says who is told that an endpoint's replay may go on, or has changed: on any thread, the committer's too, so it only hands over. */
+    /**
+     * Sets the listener that is called when an endpoint's replay may continue or has changed. It runs on any thread,
+     * including the committer, so it must only schedule work.
+     */
     public void onStep(LongConsumer told) {
         steps = told;
     }

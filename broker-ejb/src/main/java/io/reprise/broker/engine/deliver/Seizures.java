@@ -6,8 +6,9 @@ import io.reprise.broker.model.delivery.DeathReason;
 import java.util.List;
 
 /**
- * Messages of an endpoint that are taken out of everybody's reach, because they expire, are too old, have died, or an administrator wants
- * them: they are removed or moved by an entry next, or {@link #restore}d. Any thread; guarded by the {@link DispatchMonitor}.
+ * Reserves messages for expiry, overflow, dead-lettering or an administrator's action, so that no consumer receives
+ * them meanwhile. A reserved message is then removed or moved by a log entry, or returned with {@link #restore}.
+ * Thread-safe; guarded by the {@link DispatchMonitor}.
  */
 public final class Seizures {
     private final DispatchMonitor monitor;
@@ -19,8 +20,8 @@ public final class Seizures {
     }
 
     /**
-     * Takes up to {@code max} messages that nobody is presented and no branch has, held ones too, none younger than {@code lastMsgId}, out of
-     * everybody's reach, to be removed; those not removed must be {@link #restore}d.
+     * Reserves up to {@code max} messages with ids up to {@code lastMsgId}. This includes held messages, but not those
+     * in flight or in doubt. The caller must {@link #restore} any that it does not remove.
      */
     public List<Long> seize(int max, long lastMsgId) {
         synchronized (monitor) {
@@ -28,61 +29,67 @@ public final class Seizures {
         }
     }
 
-    /** Takes the oldest message that is free, merely sent ahead, or waiting, out of everybody's reach; {@link FreeMessages#NONE} if none is. */
+    /** Reserves the oldest free, prefetched or delayed message. Returns {@link FreeMessages#NONE} if there is none. */
     public long seizeOldest() {
         synchronized (monitor) {
             return monitor.places().seizeOldest();
         }
     }
 
-    /** Takes one message out of everybody's reach, if nobody is presented it and no branch has it. */
+    /** Reserves a message. Returns false if it is unavailable, for example in flight or in doubt. */
     public boolean seize(long msgId) {
         synchronized (monitor) {
             return monitor.places().seize(msgId);
         }
     }
 
-    /** The same, unless a replay has begun or come to nothing since it was looked at: what is there now may be another. */
+    /**
+     * Reserves a message, unless a replay has started or failed since the reference was obtained. The id may then
+     * denote another copy.
+     */
     public boolean seize(AckRef asLookedAt) {
         synchronized (monitor) {
             return monitor.isCurrent(asLookedAt) && monitor.places().seize(asLookedAt.msgId());
         }
     }
 
-    /** The same for an administrator, who may also have one that is damaged. */
+    /** Reserves a message for an administrator, even if it is held as corrupt. */
     public boolean seizeEvenDamaged(long msgId) {
         synchronized (monitor) {
             return monitor.places().seizeEvenDamaged(msgId);
         }
     }
 
-    /** The same with one that this session has claimed and not been presented; false if it was taken away meanwhile. */
+    /** Reserves a message that the session has claimed but not presented. Returns false if it was removed meanwhile. */
     boolean seizeClaimed(EngineSession session, long msgId) {
         return monitor.tryChange(() -> monitor.places().seizeClaimed(session, msgId));
     }
 
-    /** Whether a message that was seized is so still: a replay that began since has let go of it, and what is there now is another. */
+    /**
+     * Returns whether a message is still reserved. The start of a replay cancels all reservations, and the id may then
+     * denote a copy.
+     */
     public boolean isSeized(long msgId) {
         synchronized (monitor) {
             return monitor.places().outOfReach().isSeized(msgId);
         }
     }
 
-    /** Seized messages that were not removed after all are free again, or wait as before. */
+    /** Cancels the reservations of messages that were not removed. They become free, or delayed as before. */
     public void restore(List<Long> msgIds) {
         long nowMillis = monitor.context().clock().millis();
         monitor.changeForAll(() -> msgIds.forEach(msgId -> monitor.places().restore(msgId, nowMillis)));
         timer.schedule();
     }
 
-    /** Seized messages that have died and can go nowhere: they stay, out of everybody's reach, until {@link #releaseHeld}. */
+    /** Holds reserved messages that could not be dead-lettered, until {@link #releaseHeld}. */
     void hold(List<MessageSlot> messages, DeathReason reason) {
         monitor.changeForAll(() -> messages.forEach(slot -> monitor.places().holdSeized(slot, reason)));
     }
 
     /**
-     * Offers the held dead messages that can now be moved or delivered. Those at the delivery limit stay held while there is no
-     * consumer, because only a consumer would move them.
+     * Offers the held messages that can now be dead-lettered or delivered. Those at the delivery limit stay held while
+     * there is no consumer, because only a consumer would move them.
      */
     void releaseHeld(DeadLetterRoom room) {
         boolean released;
@@ -105,7 +112,7 @@ public final class Seizures {
                 .orElse(0);
     }
 
-    /** Holds a seized message that cannot be read. */
+    /** Holds a reserved message that cannot be read. */
     public void holdDamaged(long msgId) {
         monitor.change(() -> monitor.places().holdDamaged(msgId));
     }
@@ -116,7 +123,7 @@ public final class Seizures {
         }
     }
 
-    /** Whether the message has expired and waits for room on the dead message queue. */
+    /** Returns whether the message has expired and waits for space on the dead message queue. */
     public boolean isHeldExpired(long msgId) {
         synchronized (monitor) {
             return monitor.places().outOfReach().dead(DeathReason.TTL).contains(msgId);

@@ -14,14 +14,16 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes for one session the next message that its selector wants. It looks at free messages outside the dispatch's monitor, and
- * only one that matches is taken, if nobody else has it by then: what no selector wants is in nobody's way. Called by the one
- * thread that receives.
+ * Claims the next message that matches a session's selector. It examines free messages outside the dispatch monitor,
+ * and claims only a match that is still free, so unmatched messages block no consumer. Used only by the session's
+ * receiving thread.
  */
 final class SelectiveClaim {
     private static final System.Logger LOG = SafeLogger.of(SelectiveClaim.class);
 
-    /** Read regardless of the time-out, so that even the shortest receive makes progress. */
+    /**
+     * The number of messages that are read regardless of the timeout, so that even the shortest receive makes progress.
+     */
     static final int MIN_MESSAGES = 32;
 
     private final EndpointDispatch dispatch;
@@ -35,7 +37,7 @@ final class SelectiveClaim {
     }
 
     /**
-     * Takes it; {@link FreeMessages#NONE} if there is none now. The search ends early once {@code timedOut} is true,
+     * Claims the next match, or returns {@link FreeMessages#NONE}. The search ends early once {@code timedOut} is true,
      * and the next one continues from there.
      */
     long claim(BooleanSupplier timedOut) {
@@ -83,10 +85,13 @@ final class SelectiveClaim {
         return read == null || scan.selector().matches(read.message(), attempts + 1, read.death());
     }
 
-    /** What a selector looks at. */
+    /** The data that a selector is evaluated on. */
     private record Read(Message message, @Nullable DeadLetter death) {}
 
-    /** Returns null if the message is gone or damaged. It then counts as wanted: the session that takes it holds it [LOG.md L11]. */
+    /**
+     * Returns null if the message is gone or corrupt. It then counts as a match, so that the session that claims it
+     * holds it [LOG.md L11].
+     */
     private @Nullable Read read(Step step) {
         long msgId = step.msgId();
         try {

@@ -63,7 +63,7 @@ final class SelectorRouter {
         this.free = free;
     }
 
-    /** A scan covers the messages that the router has passed by itself. */
+    /** Adds a scan. The scan itself examines the messages that the router has already passed. */
     void add(SelectorScan scan) {
         if (scans.isEmpty()) {
             pending.clear();
@@ -89,7 +89,7 @@ final class SelectorRouter {
         return selectors;
     }
 
-    /** A message became free. */
+    /** Records that a message has become free. */
     void freed(int priority, long msgId) {
         if (isUsed()) {
             active |= 1 << priority;

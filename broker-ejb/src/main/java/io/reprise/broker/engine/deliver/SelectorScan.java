@@ -7,20 +7,20 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the next message for the selector of one flow [LOG.md L14]. Most come from the {@link SelectorRouter}. The scan makes its own
- * pass only through the messages that the router had passed before the flow was bound. Looking takes nothing from other consumers.
- * Guarded by the {@link DispatchMonitor}.
+ * Finds the next message for the selector of one flow [LOG.md L14]. Most come from the {@link SelectorRouter}. The scan
+ * makes its own pass only through the messages that the router had passed before the flow was bound. Examining a
+ * message does not withhold it from other consumers. Guarded by the {@link DispatchMonitor}.
  */
 final class SelectorScan {
     private static final long NONE = FreeMessages.NONE;
 
-    /** What a session must do with a message. */
+    /** The action that a session must take on a message. */
     enum Action {
-        /** Read it for all selectors. */
+        /** Read the message, and match it against all selectors. */
         ROUTE,
-        /** Read it for its own selector. */
+        /** Read the message, and match it against this flow's selector only. */
         TEST,
-        /** Take it; it matched when it was routed. */
+        /** Claim the message, which matched when it was routed. */
         TAKE
     }
 
@@ -31,10 +31,10 @@ final class SelectorScan {
     /** Hashes of the ids that the selector requires; empty if it cannot use the {@link IdIndex}. */
     private final long[] hashes;
 
-    /** Per priority: the own pass continues after this message. */
+    /** Per priority: the scan's own pass continues after this message. */
     private final long[] lookedTo = new long[Lanes.PRIORITIES];
 
-    /** Per priority: the own pass ends with this message. */
+    /** Per priority: the scan's own pass ends with this message. */
     private final long[] ownTo = new long[Lanes.PRIORITIES];
 
     /** Priority and id of the routed matches. May hold messages that are no longer free. */
@@ -43,7 +43,7 @@ final class SelectorScan {
     /** Priority and id of messages that the own pass could not read or take. At most one per session. */
     private final PackedTable undecided = new PackedTable(2);
 
-    /** Whether only the router can have more for it. Keeps the search for a session to wake cheap. */
+    /** Whether further messages can come only from the router. This keeps the search for a session to wake cheap. */
     private boolean exhausted;
 
     SelectorScan(Selector selector) {
@@ -81,7 +81,7 @@ final class SelectorScan {
 
     /** Adds a routed match, and returns how many the scan holds. */
     int match(FreeMessages free, int priority, long msgId) {
-        free.firstFreeOf(matches, priority); // an idle consumer must not collect what others have consumed
+        free.firstFreeOf(matches, priority); // prunes stale matches, so that an idle consumer does not accumulate messages that others have consumed
         matches.put(priority, msgId);
         exhausted = false;
         return matches.size();
@@ -105,7 +105,10 @@ final class SelectorScan {
         return peek(free) != null;
     }
 
-    /** The session did not decide on a message. If it is not free now, it is routed when it returns. */
+    /**
+     * Schedules a message that the session could not read or claim to be examined again. If it is not free now, it is
+     * routed when it returns.
+     */
     void lookAgain(FreeMessages free, long msgId) {
         for (int priority = 0; priority < Lanes.PRIORITIES; priority++) {
             if (free.contains(priority, msgId)) {

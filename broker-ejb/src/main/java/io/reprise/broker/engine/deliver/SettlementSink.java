@@ -5,23 +5,32 @@ import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.List;
 
-/** Where delivery puts what must become durable: the committer's intake. Never blocks; any thread, also under a lock. */
+/**
+ * Submits the delivery events that must be stored to the committer's intake. Thread-safe. It never blocks, so it may be
+ * called under a lock.
+ */
 public interface SettlementSink {
-    /** An attempt failed: count it, then offer the message again, or let it die; one message was stored if it died. */
+    /**
+     * Counts a failed attempt, and then offers the message again or dead-letters it. The outcome reports one stored
+     * message if it was dead-lettered.
+     */
     PendingOutcome fail(EngineDelivery delivery);
 
-    /** A delivery that may be marked in the log was seen by nobody: take its mark back, then offer the message again. */
+    /** Withdraws the log mark of a delivery that was never presented, and then offers the message again. */
     void release(EngineDelivery delivery);
 
-    /** A delivery began: mark it in the log if it lasts [LOG.md L24]. */
+    /** Registers a presented delivery, which is marked in the log unless it is settled quickly [LOG.md L24]. */
     void presented(EngineDelivery delivery);
 
-    /** Have the log say so before a message is presented [LOG.md L24]. */
+    /** Stores a delivery mark before a message is presented [LOG.md L24]. */
     PendingOutcome announce(Announcement announced);
 
-    /** Messages seized from {@code seizedFrom} have died: they go to a dead message queue, or away, or are held. */
+    /**
+     * Dead-letters messages that are reserved on {@code source}. Each is moved to a dead message queue, deleted or
+     * held.
+     */
     PendingOutcome die(EndpointDispatch seizedFrom, List<MessageSlot> messages, DeathReason reason);
 
-    /** A message was presented for the first time, so long after it was taken in; copies of a replay apart. */
+    /** Reports the time from a message's arrival to its first presentation. Not called for replayed copies. */
     void delivered(long millis);
 }

@@ -8,18 +8,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads uploads block by block through a bounded cache. A large transaction's messages lie side by side in one upload and are
- * delivered one after the other: a statement for each would be what a backlog's speed comes to. Thread-safe; blocks for the
- * database on a miss.
+ * Reads uploads block by block through a bounded cache. The messages of a large transaction are adjacent in one upload
+ * and are delivered in sequence, so one statement per message would limit the delivery rate. Thread-safe; a cache miss
+ * blocks on the database.
  */
 final class UploadBlocks {
-    /** A divisor of an upload's chunk, so that a block is a part of one row. */
+    /** Divides the size of an upload's chunk, so that a block lies within one row. */
     static final int BLOCK_BYTES = 256 << 10;
 
-    /** From here on a message is read by itself: it fills blocks of its own. */
+    /** Messages of at least this size bypass the cache, because they would fill most of a block. */
     private static final int ALONE_BYTES = BLOCK_BYTES / 2;
 
-    /** So many single reads cost as much as reading the block. */
+    /** This many single reads cost as much as reading the whole block. */
     private static final int SINGLE_READS = BLOCK_BYTES / ReadAhead.STATEMENT_BYTES - 1;
 
     private final Cache<Key, AtomicLong> reads =
@@ -32,9 +32,6 @@ final class UploadBlocks {
 
     private record Key(UploadRef upload, int blockNo) {}
 
-    /**
-     * @param cacheBytes how much the cache may hold
-     */
     UploadBlocks(VpnStore store, long cacheBytes) {
         this.store = store;
         this.cache = Caffeine.newBuilder()
@@ -44,7 +41,10 @@ final class UploadBlocks {
                 .build();
     }
 
-    /** The bytes {@code offset} to {@code offset + length} of an upload; fewer or null if it does not have them. */
+    /**
+     * Reads {@code length} bytes of an upload from {@code offset}. Returns fewer bytes, or null, if the upload does not
+     * contain them.
+     */
     byte @Nullable [] read(UploadRef upload, int offset, int length) {
         if (length >= ALONE_BYTES || isSparse(new Key(upload, offset / BLOCK_BYTES))) {
             return store.readUpload(upload, offset, length);

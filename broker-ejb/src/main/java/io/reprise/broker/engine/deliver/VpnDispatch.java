@@ -39,21 +39,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The delivery side of a VPN: one {@link EndpointDispatch} an endpoint, told of each entry after it is on disk. The committer
- * feeds it; any thread looks endpoints up. A concurrent map guards it.
+ * The delivery side of a VPN. It holds one {@link EndpointDispatch} per endpoint, and passes each stored entry to them.
+ * The committer updates it, and any thread may look up endpoints.
  */
 public final class VpnDispatch {
     private final DispatchContext context;
     private final LockTable locks;
     private final Map<Long, EndpointDispatch> endpoints = new ConcurrentHashMap<>();
 
-    /** The endpoints that may hold dead messages, by id. */
+    /** The endpoints that may hold messages that could not be dead-lettered, by id. */
     private final Map<Long, Supplier<DeadLetterRoom>> holding = new ConcurrentHashMap<>();
-    /** What deleted endpoints have counted; guarded by itself. */
+    /** The summed counters of deleted endpoints. Guarded by its own monitor. */
     private final DispatchCounters gone = new DispatchCounters();
     /** Held while an entry is applied. Taken before any {@link DispatchMonitor}, and never held across I/O. */
     private final Object entryLock = new Object();
-    /** Told of endpoints over their quota. */
+    /** Notified of endpoints that are over their quota. */
     private volatile LongConsumer overflow = endpointId -> {};
 
     private volatile LongConsumer changes = endpointId -> {};
@@ -61,7 +61,7 @@ public final class VpnDispatch {
     private final Traffic traffic = new Traffic();
     private final ArrivalTimes arrivalTimes;
 
-    /** What deleted endpoints have delivered; guarded by {@link #gone}. */
+    /** The deliveries of deleted endpoints. Guarded by {@link #deletedCounters}. */
     private Meter.Reading sentByDeleted = Meter.Reading.NONE;
 
     public VpnDispatch(DispatchContext context) {
@@ -90,7 +90,7 @@ public final class VpnDispatch {
                 .reduce(deleted, Meter.Reading::plus);
     }
 
-    /** Puts in an endpoint as recovered. Before anyone is served. */
+    /** Adds a recovered endpoint. Called before clients are served. */
     public void load(EndpointConfig config, @Nullable EndpointState state, VpnState vpn) {
         EndpointDispatch dispatch = put(config);
         if (state != null) {
@@ -99,7 +99,7 @@ public final class VpnDispatch {
         }
     }
 
-    /** What prepared branches acknowledge on an endpoint. */
+    /** Returns the acknowledgements of prepared branches on an endpoint. */
     private static Set<AckRef> undecided(long endpointId, VpnState vpn) {
         Set<AckRef> undecided = new HashSet<>();
         for (BranchState branch : vpn.branches()) {
@@ -112,7 +112,7 @@ public final class VpnDispatch {
         return undecided;
     }
 
-    /** A new endpoint; {@link #releaseHeld} is to follow. */
+    /** Adds a new endpoint. The caller must then call {@link #releaseHeld}. */
     public EndpointDispatch added(EndpointConfig config) {
         return put(config);
     }
@@ -123,7 +123,7 @@ public final class VpnDispatch {
         return dispatch;
     }
 
-    /** Holds seized messages that could not be dead-lettered, until {@link #releaseHeld} finds room for them. */
+    /** Holds reserved messages that could not be dead-lettered, until {@link #releaseHeld} finds space for them. */
     public void hold(
             EndpointDispatch on, List<MessageSlot> messages, DeathReason reason, Supplier<DeadLetterRoom> room) {
         if (!messages.isEmpty()) {
@@ -132,7 +132,7 @@ public final class VpnDispatch {
         }
     }
 
-    /** Offers the held dead messages that can now be moved or delivered. */
+    /** Offers the held messages that can now be dead-lettered or delivered. */
     public void releaseHeld() {
         holding.forEach((endpointId, room) -> {
             EndpointDispatch on = endpoints.get(endpointId);
@@ -149,12 +149,15 @@ public final class VpnDispatch {
         endpoints.values().forEach(dispatch -> dispatch.handOver().wakeAll());
     }
 
-    /** Delayed messages whose time has come are offered, though no timer said so: the clock may have jumped. */
+    /** Offers the delayed messages that are due even though no timer has fired, because the clock may have jumped. */
     public void offerDue() {
         endpoints.values().forEach(EndpointDispatch::offerDue);
     }
 
-    /** Says who is told, on the committer's thread, that an endpoint's oldest messages are to go. Before anyone is served. */
+    /**
+     * Sets the listener that the committer calls when an endpoint's oldest messages must be discarded. Must be called
+     * before clients are served.
+     */
     public void onOverflow(LongConsumer told) {
         overflow = told;
     }
@@ -164,12 +167,12 @@ public final class VpnDispatch {
         changes = listener;
     }
 
-    /** What was just committed brought an endpoint over its quota. */
+    /** Reports that the last entry took an endpoint over its quota. */
     public void overflowed(long endpointId) {
         overflow.accept(endpointId);
     }
 
-    /** An endpoint's settings are others; {@link #releaseHeld} is to follow. */
+    /** Applies an endpoint's changed settings. The caller must then call {@link #releaseHeld}. */
     public void reconfigured(EndpointConfig config) {
         EndpointDispatch dispatch = endpoints.get(config.id());
         if (dispatch != null) {
@@ -191,7 +194,7 @@ public final class VpnDispatch {
         }
     }
 
-    /** The figures of all together. */
+    /** Returns the metrics summed over all endpoints. */
     public DispatchTotals totals() {
         DispatchCounters counters = new DispatchCounters();
         synchronized (gone) {
@@ -214,13 +217,13 @@ public final class VpnDispatch {
         return endpoints.get(endpointId);
     }
 
-    /** What people call an endpoint; its id if it is there no more. */
+    /** Returns an endpoint's display name, or its id if it has been deleted. */
     public String label(long endpointId) {
         EndpointDispatch dispatch = endpoints.get(endpointId);
         return dispatch == null ? "endpoint " + endpointId : dispatch.config().label();
     }
 
-    /** Every flow ends; what is presented may still be settled. */
+    /** Ends all flows. Presented deliveries can still be settled. */
     public void endAll(String reason) {
         locks.end(reason);
         endpoints.values().forEach(dispatch -> dispatch.end(ErrorCode.VPN_DOWN, reason));
@@ -230,7 +233,7 @@ public final class VpnDispatch {
         return context.tokens();
     }
 
-    /** Waits until nothing is in flight any more, at most so long; whether that came. */
+    /** Waits until nothing is in flight, and returns false on a timeout. */
     public boolean awaitSettled(Duration wait) {
         long deadlineNanos = System.nanoTime() + wait.toNanos();
         for (EndpointDispatch dispatch : endpoints.values()) {
@@ -241,7 +244,10 @@ public final class VpnDispatch {
         return true;
     }
 
-    /** What endpoints hold after an entry is told, before anybody hears of that. */
+    /**
+     * Updates the summaries of the endpoints that an entry changed, before any consumer or publisher learns of the
+     * entry.
+     */
     private void durable(VpnState state) {
         state.tellChanged((endpointId, figures) -> {
             EndpointDispatch dispatch = endpoints.get(endpointId);
@@ -252,7 +258,10 @@ public final class VpnDispatch {
         });
     }
 
-    /** An entry is on disk and applied: its messages are offered, its removals take effect, its failed attempts return. */
+    /**
+     * Dispatches an entry that is stored and applied: offers its messages, applies its removals and returns its failed
+     * deliveries.
+     */
     public void committed(EntryHead head, VpnState state) {
         synchronized (entryLock) {
             durable(state);
@@ -291,7 +300,7 @@ public final class VpnDispatch {
         }
     }
 
-    /** A step of a replay is in the log. */
+    /** Applies an effect if it is a step of a replay. */
     private void replayed(Effect effect, VpnState state, Set<FirstWait> waits) {
         if (effect instanceof ReplayStarted started) {
             restart(started.endpointId(), state);
@@ -333,7 +342,7 @@ public final class VpnDispatch {
         }
     }
 
-    /** A message that waits before its first delivery on an endpoint: never offered before its time is known. */
+    /** A message whose first delivery on an endpoint is delayed. It is not offered before its delivery time is set. */
     private record FirstWait(long endpointId, long msgId) {}
 
     private static Set<FirstWait> firstWaits(EntryHead head) {

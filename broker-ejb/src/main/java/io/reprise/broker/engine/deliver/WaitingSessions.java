@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sessions that wait for a message, in the order in which they came, and those that were signalled and haven't looked yet.
- * Not thread-safe: guarded by its {@link DispatchMonitor}.
+ * The sessions that wait for a message, in arrival order, and those that were signalled but have not polled yet.
+ * Guarded by the {@link DispatchMonitor}.
  */
 final class WaitingSessions {
     private final Set<EngineSession> waiting = new LinkedHashSet<>();
@@ -21,12 +21,12 @@ final class WaitingSessions {
         waiting.add(session);
     }
 
-    /** A session looks for a message now: its signal is used up. */
+    /** Clears the signal of a session that is now polling. */
     void looks(EngineSession session) {
         signalled.remove(session);
     }
 
-    /** It no longer waits; a signal it may have had is to go to the next. */
+    /** Removes a session. The caller must pass any signal that it had on to the next session. */
     void remove(EngineSession session) {
         signalled.remove(session);
         waiting.remove(session);
@@ -41,12 +41,15 @@ final class WaitingSessions {
         return waiting.isEmpty();
     }
 
-    /** How many have nothing and hope for something. */
+    /** Returns the number of sessions that are waiting or signalled. */
     int hungry() {
         return waiting.size() + signalled.size();
     }
 
-    /** Takes the first for whom that holds, to be signalled; null if there is none. */
+    /**
+     * Moves the first waiting session that meets the condition to the signalled set, and returns it; null if there is
+     * none. The caller must signal it.
+     */
     @Nullable
     EngineSession signalFirst(Predicate<EngineSession> who) {
         for (Iterator<EngineSession> sessions = waiting.iterator(); sessions.hasNext(); ) {
@@ -60,7 +63,7 @@ final class WaitingSessions {
         return null;
     }
 
-    /** Takes them all, to be signalled. */
+    /** Moves all waiting sessions to the signalled set, and returns them. The caller must signal them. */
     List<EngineSession> signalAll() {
         List<EngineSession> sessions = List.copyOf(waiting);
         waiting.clear();

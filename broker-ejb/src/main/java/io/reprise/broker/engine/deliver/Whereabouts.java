@@ -3,10 +3,10 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.model.management.MessageState;
 
 /**
- * Where a message of an endpoint is at one moment.
+ * The current status of a message on an endpoint.
  *
- * @param attempts deliveries counted so far
- * @param delayedUntilMillis while it is delayed, until when, milliseconds of the epoch; else 0
- * @param isDead while it is held, whether that is because it died with nowhere to go, else because it is damaged
+ * @param attempts the deliveries counted so far
+ * @param delayedUntilMillis the due time of a delayed message, in epoch milliseconds; otherwise 0
+ * @param isDead for a held message, true if it could not be dead-lettered, and false if it is corrupt
  */
 public record Whereabouts(MessageState state, int attempts, long delayedUntilMillis, boolean isDead) {}

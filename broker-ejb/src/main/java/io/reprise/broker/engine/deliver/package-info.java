@@ -1,4 +1,4 @@
-/** Who gets which message next: flows, sessions, and what is in flight. */
+/** Dispatches messages to flows and sessions, and tracks the deliveries in flight. */
 @NullMarked
 package io.reprise.broker.engine.deliver;
 

@@ -8,7 +8,7 @@ import io.reprise.broker.engine.store.CheckpointBatch;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Writes what differs from the checkpoint, batch by batch, oldest first [LOG.md L15]. */
+/** Writes the state that has changed since the last checkpoint, in batches and oldest first [LOG.md L15]. */
 public final class Checkpointer implements Duty {
     private static final int MAX_BATCHES_A_RUN = 64;
 
@@ -24,7 +24,7 @@ public final class Checkpointer implements Duty {
     private HistoryChanges unapplied = new HistoryChanges();
 
     /**
-     * @param durableTailFrom set to the lowest entry a recovery needs, whenever that is on disk
+     * @param durableTailFrom set after each stored checkpoint to the first entry that recovery needs
      */
     public Checkpointer(VpnCore core, AtomicLong durableTailFrom) {
         this.core = core;
@@ -59,7 +59,7 @@ public final class Checkpointer implements Duty {
         return upToDate ? Optional.empty() : Optional.of(checkpointing.copy());
     }
 
-    /** Writes a batch; whether another may be worth it at once. */
+    /** Writes a batch, and returns whether it was full, so that another should follow immediately. */
     private boolean write(CheckpointBatch batch) {
         // After the copy, so that the changes cover every entry below the batch's tail_from.
         history.addAll(core.takeHistoryChanges());

@@ -34,7 +34,7 @@ public final class Compactor implements Duty {
     /** Bounds a run, so that other background tasks get the thread. */
     private static final int MAX_PAGES_PER_RUN = 200;
 
-    /** While the log grows, entries are left alone for this many runs, because most die by then. */
+    /** While the log grows, new entries are skipped for this many runs, because most are fully consumed by then. */
     private static final int SETTLING_RUNS = 10;
 
     private static final int LEAST_EMPTIED_BYTES = 4 << 10;
@@ -44,7 +44,10 @@ public final class Compactor implements Duty {
     private final AtomicLong durableTailFrom;
     private final Deque<Long> recentTails = new ArrayDeque<>();
 
-    /** Rewrites that are not known to be stored. After a failure they are repeated, because the old uploads must go. */
+    /**
+     * Rewrites that are not known to be stored. After a failure they are repeated, because the old uploads must be
+     * deleted.
+     */
     private final List<EntryRewrite> batch = new ArrayList<>();
 
     /** Large rewrites wait for one pass, in case a consumer is about to finish the entry. */
@@ -89,7 +92,10 @@ public final class Compactor implements Duty {
         return recentTails.size() > SETTLING_RUNS ? recentTails.removeFirst() : recentTails.getFirst();
     }
 
-    /** Empties the last entry, which cannot be deleted, and keeps the metric of needed bytes close to the truth. */
+    /**
+     * Empties the last entry, which cannot be deleted, and measures changed entries to keep the needed-bytes metric
+     * accurate.
+     */
     private void endPass(long before) {
         long last = core.figures().lastCommitNo();
         if (last < before && !index.isAlive(last) && index.storedBytes(last) > LEAST_EMPTIED_BYTES) {
@@ -184,7 +190,7 @@ public final class Compactor implements Duty {
         }
     }
 
-    /** A body is also missing if the entry has died since it was measured. */
+    /** A body is also missing if the entry has become unreferenced since it was measured. */
     private void skipDamaged(long commitNo, BrokerException damage) {
         if (index.isAlive(commitNo)) {
             LOG.log(System.Logger.Level.WARNING, "Cannot compact log entry " + commitNo + ": " + damage.getMessage());

@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.duty;
 
-/** Something that is done in the background, again and again. */
+/** A task that runs periodically in the background. */
 @FunctionalInterface
 public interface Duty {
-    /** One run; a duty's own thread, one run at a time. A fault ends this run only. */
+    /** Runs the task once. Runs never overlap, and an exception ends only the current run. */
     void runOnce();
 }

@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * An entry with only what is needed of it, under the same number, nonce and ids [LOG.md L16]. The survivors of a sparse upload move
- * into the body if they are small, and otherwise into new uploads. A crash leaves either the new or the old uploads unreferenced,
- * and the next owner sweeps them.
+ * A compacted log entry that keeps only the data still needed, under the same number, nonce and ids [LOG.md L16]. The
+ * remaining messages of a sparse upload move into the body if they are small, and otherwise into new uploads. A crash
+ * leaves either the new or the old uploads unreferenced, and the next owner deletes them.
  */
 final class EntryRewrite {
     static final int MAX_INLINE_BYTES = 256 << 10;
@@ -41,7 +41,7 @@ final class EntryRewrite {
     /**
      * Builds the new row and stores its new uploads.
      *
-     * @throws io.reprise.broker.model.error.BrokerException {@code CORRUPT_BODY} if a survivor is damaged
+     * @throws io.reprise.broker.model.error.BrokerException {@code CORRUPT_BODY} if a remaining message is corrupt
      */
     EntryRewrite(VpnCore core, Measurement measured, LogEntry old) {
         this.core = core;

@@ -13,7 +13,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What an entry stores and what it needs, found from its head and the lengths of its uploads. */
+/**
+ * The stored size of an entry and the size that is still needed, computed from its head and the lengths of its uploads.
+ */
 final class Measurement {
     private final long commitNo;
     private final EntryHead needed;

@@ -10,8 +10,8 @@ public final class OwnershipWatch implements Duty {
     private final Runnable resumed;
 
     /**
-     * @param lost called when another owner has taken over, or the database has lost commits
-     * @param resumed called when delivery was paused and may continue
+     * @param onLost called when another owner has taken over, or the database has lost commits
+     * @param onResumed called when delivery was paused and may continue
      */
     public OwnershipWatch(VpnStore store, Runnable lost, Runnable resumed) {
         this.store = store;

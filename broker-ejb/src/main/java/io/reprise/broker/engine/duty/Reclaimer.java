@@ -29,7 +29,7 @@ public final class Reclaimer implements Duty {
     @Override
     public void runOnce() {
         while (core.atBoundary(state -> state.letGoOfDropped(BATCH * 10))) {
-            // The committer goes on in between.
+            // Works in batches, so that the committer can write entries in between.
         }
         for (int batches = 0; batches < MAX_BATCHES_A_RUN; batches++) {
             // The store keeps the last entry, which the compactor empties.
@@ -47,7 +47,10 @@ public final class Reclaimer implements Duty {
         }
     }
 
-    /** Uploads go first: a crash in between leaves a dead entry that comes up again. */
+    /**
+     * Uploads are deleted before their entries, so that after a crash in between the entry is found and reclaimed
+     * again.
+     */
     private void deleteUploads(List<Long> dead) {
         List<UploadRef> uploads = new ArrayList<>();
         List<Long> withUploads = core.atBoundary(

@@ -14,16 +14,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Takes snapshots that have expired off the disk [spec 3.1], and has subjects forgotten that have neither snapshot nor history. Those who
- * ask don't see an expired one, whether or not it is gone. Ids rise with the time, so it looks from the oldest on. One thread at a time.
+ * Deletes expired snapshots, and evicts subjects that have neither a snapshot nor history. Readers never see an expired
+ * snapshot, even before it is deleted. Ids increase with time, so the sweep starts at the lowest id. Runs must not
+ * overlap.
  */
 public final class SnapshotSweeper implements Duty {
     private static final int BATCH = 1_000;
 
-    /** The numbering of a subject is kept at least so long after its last message. */
+    /** A subject's sequence number is kept at least this long after its last message. */
     private static final long LEAST_MEMORY_MILLIS = 600_000;
 
-    /** The committer looks at every subject for it: not at each run. */
+    /** Eviction makes the committer scan every subject, so it is not done in every run. */
     private static final long FORGET_INTERVAL_MILLIS = 60_000;
 
     private final VpnCore core;
@@ -50,7 +51,7 @@ public final class SnapshotSweeper implements Duty {
         }
     }
 
-    /** Whether there may be more. */
+    /** Deletes one batch of snapshots spooled up to the cutoff, and returns whether there may be more. */
     private boolean sweep(long takenInUntilMillis) {
         List<Long> oldest = core.atBoundary(state -> {
             List<Long> ids = new ArrayList<>();
@@ -67,7 +68,7 @@ public final class SnapshotSweeper implements Duty {
             if (slot != null && slot.spooledTimeMillis() > takenInUntilMillis) {
                 break;
             }
-            // One that is gone meanwhile, or whose head is damaged, hinders no other.
+            // A snapshot that was removed meanwhile, or whose head is corrupt, must not block the others.
             if (slot != null) {
                 expired.add(slot);
             }

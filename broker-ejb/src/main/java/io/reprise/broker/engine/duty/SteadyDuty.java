@@ -6,7 +6,10 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import org.jspecify.annotations.Nullable;
 
-/** A duty that never dies: a fault is logged once for each change of its cause, and the next run comes [STYLE 7]. One thread at a time. */
+/**
+ * Wraps a background task so that a failure does not cancel its schedule. A failure is logged only if it differs from
+ * the previous one. Runs must not overlap.
+ */
 public final class SteadyDuty implements Runnable {
     private static final System.Logger LOG = SafeLogger.of(SteadyDuty.class);
 
@@ -32,7 +35,7 @@ public final class SteadyDuty implements Runnable {
         }
     }
 
-    /** Why the last run failed; empty if it didn't. Any thread. */
+    /** Returns why the last run failed, or an empty string if it succeeded. Thread-safe. */
     public String lastFault() {
         return lastFault;
     }

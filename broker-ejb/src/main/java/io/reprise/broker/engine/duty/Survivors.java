@@ -10,7 +10,10 @@ import io.reprise.broker.engine.state.VpnState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Selects what is still needed of entries below {@code tail_from}. Used by the committer, between two entries. */
+/**
+ * Selects the parts of entries below {@code tail_from} that are still needed. Used by the committer, between two
+ * entries.
+ */
 final class Survivors {
     private final VpnState state;
 

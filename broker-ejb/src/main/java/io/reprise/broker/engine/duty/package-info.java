@@ -1,4 +1,4 @@
-/** Background duties of a VPN: each one a class with one run. */
+/** The background tasks of a VPN, one class per task. */
 @NullMarked
 package io.reprise.broker.engine.duty;
 

@@ -92,7 +92,10 @@ final class DeliveryCopy extends MessageCopy implements LinkedDelivery {
         }
     }
 
-    /** A suspect or a message that has failed before runs alone, after the owner has recorded the attempt [LOG.md L24]. */
+    /**
+     * Returns whether the owner must record the attempt before it starts. This applies to a message that has failed
+     * before or may have caused a crash, and such a message is processed alone [LOG.md L24].
+     */
     boolean needsMark() {
         return redelivered() || doubted;
     }

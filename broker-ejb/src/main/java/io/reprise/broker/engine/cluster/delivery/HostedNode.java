@@ -26,7 +26,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The delivery service at the owner's end of one link: runs the other node's commands, and releases what it held when the link ends. */
+/**
+ * The delivery service at the owner's end of one link. It runs the other node's commands, and releases that node's
+ * resources when the link ends.
+ */
 final class HostedNode implements LinkHandler, LinkedDelivery.Table {
     private final Link link;
     private final BrokerSpi broker;

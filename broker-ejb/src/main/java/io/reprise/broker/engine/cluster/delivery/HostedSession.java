@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HostedSession {
 
-    /** Sending pauses when the consumer has not taken this much. */
+    /** Sending pauses when this many bytes have been sent but not yet taken by the consumer. */
     private static final int WINDOW_BYTES = 192 * 1024;
 
     final HostedFlow flow;

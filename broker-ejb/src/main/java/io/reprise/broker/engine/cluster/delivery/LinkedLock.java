@@ -21,7 +21,7 @@ record LinkedLock(LinkedOwner owner, long id, ClusterLock.Holder holder) impleme
                 owner.open(Command.LOCK.to(lock.id).writeString(name).writeString(demand)))) {
             return Optional.empty();
         }
-        // No notice is missed for good: a demand is repeated, and the end of the link follows a loss.
+        // No notice is lost permanently: a demand is repeated, and the link ends after the lock is lost.
         owner.register(lock.id, lock);
         return Optional.of(lock);
     }

@@ -56,11 +56,11 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     /** What the owner is working on for an in-process consumer. */
     private enum Request {
         NONE,
-        /** It answers at once, with or without a message. */
+        /** The owner answers immediately, with or without a message. */
         POLL,
-        /** It sends the next message when there is one. */
+        /** The owner sends the next message when one is available. */
         WAIT,
-        /** As {@link #WAIT}, because the latest delivery was acknowledged. */
+        /** Like {@link #WAIT}, but implied by the acknowledgement of the latest delivery. */
         IMPLIED
     }
 
@@ -126,7 +126,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         return request == Request.IMPLIED ? next() : poll(1);
     }
 
-    /** Asks for up to so many messages, and returns the first. Interrupts are restored afterwards. */
+    /** Requests up to the given number of messages, and returns the first. Interrupts are restored afterwards. */
     private @Nullable Delivery poll(int messages) {
         boolean continued = request == Request.POLL && answered > 0;
         boolean interrupted = false;
@@ -142,7 +142,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
             Thread.currentThread().interrupt();
         }
         Delivery next = next();
-        // The end of an earlier poll says nothing about the present.
+        // An empty answer to an earlier poll does not prove that no message is available now.
         return next == null && continued && !isOver() ? poll(messages) : next;
     }
 
@@ -178,8 +178,8 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     private void ask(Request wanted, int messages) {
         if (request != wanted && request != Request.POLL) {
             if (wanted == Request.POLL) {
-                // The caller waits for the answer. A wake-up left from an earlier wait would make it poll again,
-                // without end.
+                // The caller waits for the answer itself. A wake-up left from an earlier wait would make it poll in an
+                // endless loop.
                 wakeUp = null;
             }
             request = wanted;

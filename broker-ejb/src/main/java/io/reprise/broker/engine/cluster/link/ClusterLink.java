@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One end of a link, from its greeting to its end. Thread-safe. The lock order is {@code receiving}, then this object. */
 public final class ClusterLink implements Link {
-    /** In place of a request's number: any request may have been read. */
+    /** Used instead of a request number when any request may have been read. */
     static final long ANY_REQUEST = Long.MAX_VALUE;
 
     private static final System.Logger LOG = SafeLogger.of(ClusterLink.class);
@@ -55,7 +55,7 @@ public final class ClusterLink implements Link {
     private long lastRequestRead;
 
     /**
-     * What the greeting established.
+     * The result of the handshake.
      *
      * @param damaged whether the owner holds the VPN only so that it can be repaired
      */
@@ -305,7 +305,7 @@ public final class ClusterLink implements Link {
         return settled;
     }
 
-    /** Completes when the other end has confirmed the end, or is given up. */
+    /** Completes when the other end has confirmed the end of the link, or is no longer waited for. */
     CompletableFuture<Boolean> peerEnded() {
         return peerEnded;
     }

@@ -244,7 +244,7 @@ public final class Links implements Transport.Listener {
         stopping = true;
     }
 
-    /** Answers the running requests, ends all links, and waits at most so long for the other nodes to confirm that. */
+    /** Answers the running requests, ends all links, and waits up to {@code limit} for the other nodes to confirm. */
     public void close(Duration limit) {
         List<ClusterLink> all = List.copyOf(links.values());
         all.forEach(link -> link.retire("node '" + identity().node() + "' is stopping"));

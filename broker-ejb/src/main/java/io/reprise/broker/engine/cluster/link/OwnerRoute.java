@@ -37,7 +37,9 @@ public final class OwnerRoute {
     private volatile long reachedNanos = System.nanoTime();
     private @Nullable OwnedEpoch lastOwned;
 
-    /** @param obstacle returns why waiting for an owner is pointless, or null */
+    /**
+     * @param failFastReason returns why waiting for an owner is pointless, or null
+     */
     public OwnerRoute(
             String vpnName,
             ClusterEngine engine,

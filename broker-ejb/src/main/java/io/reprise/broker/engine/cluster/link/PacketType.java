@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * What the transport carries. Every packet starts with its type and its link's id. That header, {@link #END} and the version in
- * {@link #GREETING} must never change, so that any two releases can refuse each other.
+ * The types of packet that the transport carries. Every packet starts with its type and its link's id. That header,
+ * {@link #END} and the version in {@link #GREETING} must never change, so that any two releases can reject each other.
  */
 enum PacketType {
     /** The protocol version, the caller's identity and the VPN's name. */

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.cluster.link;
 
 import io.reprise.broker.engine.cluster.OwnedEpoch;
 
-/** Where a VPN's calls go during one ownership epoch. */
+/** The destination of a VPN's calls during one ownership epoch. */
 public sealed interface Target {
     long epochNumber();
 

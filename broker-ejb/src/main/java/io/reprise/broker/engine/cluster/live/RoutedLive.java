@@ -24,7 +24,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The live side of a VPN, on whichever node owns it. Thread-safe.
+ * The live messaging API of a VPN, routed to the node that owns it. Thread-safe.
  *
  * @param clientName the client whose statistics count the direct messages, if any
  * @param earlierSends returns the caller's guaranteed sends to a topic that may not have reached the owner's committer

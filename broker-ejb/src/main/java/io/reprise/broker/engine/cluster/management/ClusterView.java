@@ -39,7 +39,9 @@ public final class ClusterView implements ClusterSpi, Cluster.Calls {
     private final OwnerDirectory owners;
     private final Supplier<@Nullable BrokerException> absence;
 
-    /** @param absence returns why this node is not in the cluster, or null */
+    /**
+     * @param notJoinedReason returns why this node is not in the cluster, or null
+     */
     public ClusterView(
             Routes routes,
             Peers peers,

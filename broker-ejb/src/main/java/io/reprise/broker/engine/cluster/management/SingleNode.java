@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 /**
  * A server without a cluster configuration.
  *
- * @param served whether the engine serves the VPN of a name
+ * @param served tests whether the engine serves the VPN with a given name
  */
 public record SingleNode(String localNode, Predicate<String> served, PushBoard pushes) implements ClusterSpi {
     @Override

@@ -287,9 +287,12 @@ public final class ClusterRoutes implements Routes, Membership {
         links.beginStop();
     }
 
-    /** Finishes this node's own sends, then answers what other nodes have sent and ends the links. Each step waits at most so long. */
+    /**
+     * Finishes this node's own sends, then answers the other nodes' requests and ends the links. Each step waits up to
+     * {@code limit}.
+     */
     public void closeLinks(Duration limit) {
-        // Without another node, nobody will answer.
+        // Without another node, no answer can arrive.
         long deadlineNanos = System.nanoTime() + (members().size() > 1 ? limit.toNanos() : 0);
         for (ClusterVpn vpn : vpns.values()) {
             for (PendingOutcome send : vpn.sends().outstanding()) {

@@ -5,6 +5,6 @@ import io.reprise.broker.engine.cluster.send.BranchSteps;
 import io.reprise.broker.engine.cluster.send.SendQueue;
 import java.util.function.BooleanSupplier;
 
-/** What this node keeps for one VPN, until that VPN is deleted. */
+/** This node's routing state for one VPN, kept until that VPN is deleted. */
 record ClusterVpn(
         OwnerRoute route, SendQueue sends, BranchSteps branches, RouteAlarms alarms, BooleanSupplier deleted) {}

@@ -48,7 +48,7 @@ final class RouteAlarms {
 
     /** Never blocks. One thread at a time. */
     void check() {
-        // Any earlier, the heartbeat could be the last one of an owner that has died.
+        // Before that time, the heartbeat could be the last one of an owner that has crashed.
         boolean unreachable = route.target() == null
                 && route.outage().compareTo(engine.ownerSilence()) > 0
                 && engine.owners()
@@ -84,7 +84,7 @@ final class RouteAlarms {
             List<Xid> branches = engine.local().vpn(route.vpnName()).preparedBranches();
             List<Peers.Peer> linked = peers.members();
             Set<String> view = engine.owners().membership().orElseThrow().members();
-            // A member that has only just joined has not named itself yet.
+            // A member that has only just joined has not sent its identity yet.
             if (!linked.stream().map(Peers.Peer::address).toList().containsAll(view)) {
                 return;
             }

@@ -15,8 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * The owner's part of a handover. It gets the successor's consent, tells the other members to leave the VPN to that node, and then drains
- * and releases the VPN. The takeover itself is an ordinary one, so a failure at any step costs only a pause. Thread-safe.
+ * The owner's part of a handover. It gets the successor's consent, asks the other members to leave the VPN to that
+ * node, and then drains and releases the VPN. The takeover itself is an ordinary one, so a failure at any step costs
+ * only a pause. Thread-safe.
  */
 final class VpnRelease {
     private static final String RELEASE = "release-vpn";
@@ -46,7 +47,7 @@ final class VpnRelease {
         });
     }
 
-    /** Has the owner release the VPN, and waits for that. */
+    /** Asks the owner to release the VPN, and waits until it has done so. */
     void request(ClusterSpi.Move move) {
         if (move.fromNode().equals(peers.node())) {
             release(move);

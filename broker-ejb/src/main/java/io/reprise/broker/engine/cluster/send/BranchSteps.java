@@ -49,8 +49,8 @@ public final class BranchSteps {
             CommitOutcome repeated = sends.submit(request, local).await();
             if (repeated instanceof Rejected rejected) {
                 return switch (rejected.code()) {
-                    // Recovery tries every VPN, so a missing branch proves the first attempt only if the branch was in
-                    // this one.
+                    // XA recovery tries every VPN. A missing branch therefore proves that the first attempt succeeded
+                    // only if the branch was prepared in this VPN.
                     case XA_UNKNOWN_BRANCH -> knownPrepared ? new Stored(0, 0) : rejected;
                     case XA_HEURISTIC_COMMIT, XA_HEURISTIC_ROLLBACK -> rejected;
                     default -> outcome;

@@ -20,8 +20,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * The owner's end of the send service. Requests with messages start in order on a worker, because they may wait for
- * an upload or for room. Settlements never wait behind them [LOG.md L5].
+ * The owner's end of the send service. Requests with messages start in order on a worker, because they may wait for an
+ * upload or for intake capacity. Settlements never wait behind them [LOG.md L5].
  */
 final class HostedSends implements LinkHandler {
     private final SendService service;

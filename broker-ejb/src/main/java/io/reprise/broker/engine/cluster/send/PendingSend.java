@@ -73,7 +73,7 @@ final class PendingSend implements PendingOutcomeSpi {
         return new Unknown("Sending failed; see the broker's log");
     }
 
-    /** The first outcome stands. */
+    /** Sets the outcome. Only the first call has an effect. */
     void settle(CommitOutcome result) {
         try {
             acknowledged.forEach(delivery -> delivery.acknowledged(result));

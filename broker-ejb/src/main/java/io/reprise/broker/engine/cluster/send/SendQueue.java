@@ -92,7 +92,10 @@ public final class SendQueue {
         return send;
     }
 
-    /** Returns where all the deliveries came from; null if that differs or is gone. */
+    /**
+     * Returns the owner that all the deliveries came from; null if they came from different owners or that owner is
+     * gone.
+     */
     private @Nullable Target originOf(List<LinkedDelivery> linked, boolean anyLocal) {
         Target target = route.target();
         if (target instanceof Target.Remote owner) {

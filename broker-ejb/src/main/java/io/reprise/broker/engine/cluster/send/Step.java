@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.cluster.send;
 
-/** What a request of the send service asks for. The ordinal is part of the protocol. */
+/** The action that a request of the send service asks for. The ordinal is part of the protocol. */
 public enum Step {
     COMMIT,
     PREPARE,
