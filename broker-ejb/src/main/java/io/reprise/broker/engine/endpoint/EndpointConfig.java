@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An endpoint as configured. Immutable.
+ * The immutable configuration of an endpoint.
  *
- * @param id surrogate, never reused [LOG.md L12]
- * @param version rises with every change
- * @param createdMillis when it was created, milliseconds of the epoch
+ * @param id a surrogate key that is never reused [LOG.md L12]
+ * @param version incremented by every change
+ * @param createdMillis the creation time, in epoch milliseconds
  * @param subscriptions sorted by text
  */
 public record EndpointConfig(
@@ -34,22 +34,25 @@ public record EndpointConfig(
         return new EndpointConfig(id, kind, name, settings, version + 1, createdMillis, List.copyOf(changed));
     }
 
-    /** Whether it is gone with its owner [spec 1.4]. */
+    /** Returns whether the endpoint is deleted when the connection that owns it closes. */
     public boolean isTemporary() {
         return EndpointName.isTemporary(name);
     }
 
-    /** Whether it exists only for client sessions, and so is no part of the VPN's definition. */
+    /** Returns whether the endpoint exists only for client sessions, and so is not part of the VPN's definitions. */
     public boolean belongsToSession() {
         return isTemporary() || EndpointName.isMqtt(name);
     }
 
-    /** An MQTT session gets direct messages live, so its queue takes none. */
+    /**
+     * Returns whether the endpoint stores direct messages. An MQTT session receives them live, so its own queue does
+     * not.
+     */
     public boolean takesDirect() {
         return !EndpointName.isMqtt(name) || name.startsWith(EndpointName.MQTT_SHARE_PREFIX);
     }
 
-    /** What it attracts: a queue also what is sent to it by name [spec 1.4]. */
+    /** Returns the filters that route messages here: the subscriptions and, for a queue, its own queue topic. */
     public List<TopicFilter> attracts() {
         if (kind != EndpointKind.QUEUE) {
             return subscriptions;
@@ -63,7 +66,7 @@ public record EndpointConfig(
         return new EndpointView(kind, name, settings, subscriptions, version);
     }
 
-    /** For messages to people: {@code queue 'orders'}. */
+    /** Returns a name for error and log messages, such as {@code queue 'orders'}. */
     public String label() {
         return label(kind, name);
     }

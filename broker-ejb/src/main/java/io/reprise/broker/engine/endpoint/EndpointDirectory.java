@@ -19,14 +19,14 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration of a VPN: its own, its replay log's, and all its endpoints by id and by name. The committer changes it, after the
- * change is on disk; anyone reads it. Concurrent maps guard it.
+ * The in-memory configuration of a VPN: its settings, its replay log, and its endpoints by id and by name. Only the
+ * committer changes it, after the change is stored. Any thread may read it.
  */
 public final class EndpointDirectory {
     private static final System.Logger LOG = SafeLogger.of(EndpointDirectory.class);
 
     private final Map<Long, EndpointConfig> byId = new ConcurrentHashMap<>();
-    /** Of those that don't keep everything. */
+    /** Compiled selectors by endpoint id. Endpoints without a selector have no entry. */
     private final Map<Long, Selector> selectors = new ConcurrentHashMap<>();
 
     private final Map<EndpointKind, ConcurrentSkipListMap<String, EndpointConfig>> byName =
@@ -42,12 +42,11 @@ public final class EndpointDirectory {
         }
     }
 
-    /** What else the VPN holds. */
+    /** Returns the VPN's other configuration objects, such as ACL profiles and client usernames. */
     public ObjectDirectory objects() {
         return objects;
     }
 
-    /** The VPN's own configuration. */
     public VpnConfig vpn() {
         return vpn;
     }
@@ -56,17 +55,19 @@ public final class EndpointDirectory {
         vpn = changed;
     }
 
-    /** The replay log's configuration; null if the VPN has no log. */
+    /** Returns the replay log's configuration, or null if the VPN has no replay log. */
     public @Nullable ReplayLogConfig replayLog() {
         return replayLog;
     }
 
-    /** @param changed null once the log is deleted */
+    /**
+     * @param changed null if the replay log was deleted
+     */
     public void putReplayLog(@Nullable ReplayLogConfig changed) {
         replayLog = changed;
     }
 
-    /** Whether endpoints may be replayed: there is a replay log, and it gives out messages [spec 2.1]. */
+    /** Returns whether endpoints can be replayed, which requires a replay log with egress enabled. */
     public boolean isReplayEnabled() {
         ReplayLogConfig log = replayLog;
         return log != null && log.settings().egressEnabled();
@@ -76,19 +77,22 @@ public final class EndpointDirectory {
         return byId.get(id);
     }
 
-    /** The endpoint of that name; the default dead message queue has two. */
+    /**
+     * Returns the endpoint with the name, or null. The default dead message queue is also found by its alternative
+     * name.
+     */
     public @Nullable EndpointConfig byName(EndpointKind kind, String name) {
         boolean undelivered = kind == EndpointKind.QUEUE && name.equals(EndpointName.UNDELIVERED);
         return names(kind).get(undelivered ? EndpointName.DEAD_MESSAGE_QUEUE.text() : name);
     }
 
-    /** Whether an endpoint keeps a message that is published now [spec 4.1]. */
+    /** Returns whether a newly published message passes the endpoint's selector. */
     public boolean keeps(EndpointConfig endpoint, Message message) {
         Selector selector = selectors.get(endpoint.id());
         return selector == null || selector.matches(message, 1);
     }
 
-    /** Adds an endpoint, or replaces the one of the same id. */
+    /** Adds an endpoint, or replaces the one with the same id. */
     public void put(EndpointConfig endpoint) {
         String selector = endpoint.settings().selector();
         if (selector.isBlank()) {
@@ -128,7 +132,7 @@ public final class EndpointDirectory {
         return names(kind).size();
     }
 
-    /** Up to {@code limit} endpoints whose names come after {@code afterName}, in order. */
+    /** Returns up to {@code limit} endpoints whose names sort after {@code afterName}, in name order. */
     public List<EndpointConfig> page(EndpointKind kind, String afterName, int limit) {
         List<EndpointConfig> page = new ArrayList<>(Math.min(limit, 100));
         for (EndpointConfig endpoint : names(kind).tailMap(afterName, false).values()) {

@@ -16,13 +16,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Endpoints as rows and back. Settings are stored as the JSON object of the management API. */
+/**
+ * Converts between endpoint configurations and JPA entities. Settings are stored in the JSON format of the management
+ * API.
+ */
 public final class EndpointEntities {
     private EndpointEntities() {}
 
     /**
-     * Fills directory and routing from what the store loaded: the VPN, its replay log, objects, endpoints, subscriptions and filters, in any
-     * order.
+     * Fills the directory and the routing table from stored entities, which may be in any order: the VPN, its replay
+     * log, objects, endpoints, subscriptions and filters.
      */
     public static void load(List<Object> entities, EndpointDirectory directory, RoutingTable routing) {
         Map<Long, List<TopicFilter>> filters = new HashMap<>();
@@ -60,7 +63,6 @@ public final class EndpointEntities {
         }
     }
 
-    /** The row of an endpoint. */
     public static EndpointEntity entity(String vpn, EndpointConfig endpoint) {
         return new EndpointEntity(
                 vpn,

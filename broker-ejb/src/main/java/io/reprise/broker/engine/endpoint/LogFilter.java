@@ -5,8 +5,9 @@ import io.reprise.broker.model.topic.TopicName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which topics a replay log takes. Its filters are a table of one endpoint, which answers in the same time however many they are: a walk
- * along them costs as much for one, and a thousand times that for a thousand. Not thread-safe: the committer's.
+ * Decides which topics a replay log records. The filters are kept in a routing table with a single endpoint, so
+ * matching time does not depend on their number. A linear scan would be no faster for one filter, and far slower for
+ * many. Used only by the committer thread.
  */
 public final class LogFilter {
     private static final long THE_LOG = 1;
@@ -14,7 +15,7 @@ public final class LogFilter {
     private @Nullable ReplayLogConfig tableOf;
     private RoutingTable table = new RoutingTable();
 
-    /** Whether a message published to this topic now is put into the log, if there is room [spec 2.1]. */
+    /** Returns whether the replay log records a message on this topic, provided that it has room. */
     public boolean takes(ReplayLogConfig log, TopicName topic) {
         // Any client may send to a temporary destination, which cannot be replayed anyway.
         return log.settings().ingressEnabled()

@@ -11,11 +11,11 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * A VPN's replay log as configured. Immutable.
+ * The immutable configuration of a VPN's replay log.
  *
- * @param version rises with every change
- * @param createdMillis when it was created, milliseconds of the epoch
- * @param filters sorted by text; they count while {@code topicFilterEnabled}
+ * @param version incremented by every change
+ * @param createdMillis the creation time, in epoch milliseconds
+ * @param filters sorted by text; they apply only while {@code topicFilterEnabled} is set
  */
 public record ReplayLogConfig(
         String name, ReplayLogSettings settings, long version, long createdMillis, FilterSet filters) {
@@ -40,19 +40,17 @@ public record ReplayLogConfig(
         return new ReplayLogView(name, settings, version, createdMillis, filters.filters());
     }
 
-    /** As stored. */
     public ReplayLogEntity row(String vpn) {
         return new ReplayLogEntity(vpn, name, SettingsJson.write(settings), version, createdMillis);
     }
 
-    /** Its filters as stored. */
     public List<ReplayLogFilterEntity> filterRows(String vpn) {
         return filters.filters().stream()
                 .map(filter -> new ReplayLogFilterEntity(vpn, filter.text()))
                 .toList();
     }
 
-    /** For messages to people: {@code replay log 'all'}. */
+    /** Returns a name for error and log messages, such as {@code replay log 'all'}. */
     public String label() {
         return label(name);
     }

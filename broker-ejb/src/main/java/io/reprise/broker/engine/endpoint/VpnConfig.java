@@ -6,10 +6,10 @@ import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.store.Vpn;
 
 /**
- * A VPN's own configuration. Immutable.
+ * The immutable configuration of a VPN itself.
  *
- * @param row as stored
- * @param settings what it says
+ * @param row the stored entity
+ * @param settings the settings parsed from {@code row}
  */
 public record VpnConfig(Vpn row, VpnSettings settings) {
     public static VpnConfig of(Vpn row) {

@@ -1,4 +1,4 @@
-/** The endpoints as configured: what there is, by id and by name. */
+/** The in-memory configuration of a VPN, its endpoints and its replay log. */
 @NullMarked
 package io.reprise.broker.engine.endpoint;
 

@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What clients hold of a VPN while it is served, each looked at again and again: who may not have it any more loses it, at most one
- * duty's interval after an administrator said so. A concurrent map guards it.
+ * Periodically rechecks the access rights of open flows and subscriptions, and revokes those that are no longer
+ * allowed. A change to the access rules therefore takes effect within one interval of this task. Thread-safe.
  */
 public final class AccessWatch implements Duty {
     private final Map<Revocable, Runnable> held = new ConcurrentHashMap<>();
 
     /**
-     * Watches one.
+     * Watches a flow or subscription until it ends.
      *
-     * @param check throws {@code ACCESS_DENIED} or {@code VPN_DOWN} once the client may not have it
+     * @param check throws {@code ACCESS_DENIED} or {@code VPN_DOWN} when the client has lost access
      */
     public void watch(Revocable revocable, Runnable check) {
         held.put(revocable, check);
@@ -38,7 +38,7 @@ public final class AccessWatch implements Duty {
             }
         });
         if (!faults.isEmpty()) {
-            throw faults.get(0); // told, now that the others were looked at
+            throw faults.get(0); // Thrown only after all other checks have run.
         }
     }
 

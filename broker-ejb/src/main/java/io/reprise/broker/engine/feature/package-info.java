@@ -1,4 +1,4 @@
-/** What the Routing, Replay and Redelivery singletons need from the engine, and their shared lifecycle. */
+/** The shared lifecycle of the Routing, Replay and Redelivery singletons, and their interfaces to the engine. */
 @NullMarked
 package io.reprise.broker.engine.feature;
 

@@ -36,15 +36,15 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 /**
- * Starts the broker with the server and hands it out. Its module is the first of the EAR, so this bean and its datasource stop
- * only after the adapter and all message-driven beans [LOG.md L29, WILDFLY.md 16].
+ * Starts the broker with the server, and provides it to the other modules. This module is the first in the EAR, so this
+ * bean and its datasource stop only after the adapter and all message-driven beans [LOG.md L29, WILDFLY.md 16].
  */
 @Singleton
 @Startup
 @Local({EngineLocator.class, BrokerLocator.class})
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
-@SuppressWarnings("NullAway.Init") // the container injects before it calls
+@SuppressWarnings("NullAway.Init") // The container injects the fields before the first call.
 public class Lifecycle implements EngineLocator, BrokerLocator {
     @Resource(lookup = "java:jboss/datasources/RepriseDS")
     private DataSource dataSource;

@@ -1,4 +1,4 @@
-/** The session beans: thin shells that wire the engine into the server and end it. */
+/** The start-up singleton, which starts and stops the engine with the application server. */
 @NullMarked
 package io.reprise.broker.engine.lifecycle;
 

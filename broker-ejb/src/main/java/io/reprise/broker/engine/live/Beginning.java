@@ -6,26 +6,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a subscriber gets before the live messages: chosen by the loop in one step, read by the subscriber's own thread.
+ * The snapshots or history that a subscriber receives before live messages. The live loop selects them in one step, and
+ * the subscriber's thread reads their content.
  *
- * @param messages in their order
- * @param recovery whether a recovery was asked for and is complete; null if none was
- * @param covers the id through which the stream is complete with it
+ * @param messages in delivery order
+ * @param recoveryComplete whether the requested recovery found every missed message; null if no recovery was requested
+ * @param throughMsgId the message id up to which the stream is complete once these messages are delivered
  */
 record Beginning(List<Chosen> messages, @Nullable Boolean recovery, long covers) {
-    /** A message. */
+    /** A reference to one selected message. */
     sealed interface Chosen {
-        /** The subject's newest guaranteed message as the subscriber came. */
+        /** Returns the position of the subject's newest guaranteed message at the time of subscribing. */
         SubjectPosition head();
     }
 
     /**
-     * A snapshot.
+     * A subject's snapshot.
      *
-     * @param msgId where it is on disk; 0 if it is not: then it is {@code held}
-     * @param takenInMillis from when its time counts
+     * @param msgId the id of the stored message; 0 if it is not stored yet
+     * @param receivedMillis the time from which its age is measured
      * @param expirationMillis when its time to live ends; 0 if never
-     * @param single whether no other snapshot is read with it, so that reading ahead would not help
+     * @param unwrittenContent the content if the snapshot is not stored yet, otherwise null
+     * @param single whether it is the only snapshot being read, so that reading ahead would not help
      */
     record Snapshot(
             Subject subject,
@@ -49,7 +51,7 @@ record Beginning(List<Chosen> messages, @Nullable Boolean recovery, long covers)
                     single);
         }
 
-        /** The content, as far as it is in memory; any thread. */
+        /** Returns the content if it is in memory, otherwise null. Safe to call from any thread. */
         @Nullable
         Content inMemory() {
             if (held != null) {
@@ -60,6 +62,6 @@ record Beginning(List<Chosen> messages, @Nullable Boolean recovery, long covers)
         }
     }
 
-    /** A message of the history. */
+    /** A message from the history. */
     record Kept(LiveMessageType type, long msgId, SubjectPosition head) implements Chosen {}
 }

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a new subscriber gets first [spec 3.1, 3.2]. The loop's alone; reads nothing. */
+/**
+ * Selects the snapshots, history or missed messages that a new subscriber receives first; see docs/snapshots.md. Used
+ * only by the live loop. It never reads the database.
+ */
 final class Beginnings {
     private final Subjects subjects;
 
@@ -23,9 +26,10 @@ final class Beginnings {
     }
 
     /**
-     * Chooses, after what is too old has gone.
+     * Selects the initial messages. Before a history or recovery request, the caller must evict messages that are too
+     * old.
      *
-     * @param lastMsgId of what was committed so far
+     * @param lastMsgId the id of the last committed message
      */
     Beginning choose(List<TopicFilter> filters, LiveStart start, long lastMsgId, LiveLimits limits, long nowMillis) {
         if (start instanceof LiveStart.Nothing) {
@@ -40,7 +44,7 @@ final class Beginnings {
             return recovery(missed, matching, lastMsgId, limits, nowMillis);
         }
         if (start instanceof LiveStart.AfterMessage after) {
-            // Temporary topics have no history, and leave no trace of what was missed.
+            // Temporary topics have no history, so missed messages on them cannot be detected.
             boolean reserved = filters.stream().anyMatch(filter -> filter.text().startsWith(TopicName.RESERVED_PREFIX));
             List<Chosen> missed = reserved ? null : missed(matching, after.msgId(), lastMsgId, nowMillis);
             return recovery(missed, matching, lastMsgId, limits, nowMillis);
@@ -71,7 +75,7 @@ final class Beginnings {
         return new Beginning(snapshots, false, lastMsgId);
     }
 
-    /** What came after a place of the one subject; null if not all of it is there, or that can't be known. */
+    /** Returns a single subject's messages after a position, or null if any of them is or may be unavailable. */
     private static @Nullable List<Chosen> missed(Collection<Subject> matching, SubjectPosition after, long nowMillis) {
         List<Chosen> chosen = new ArrayList<>();
         for (Subject subject : matching) {
@@ -85,7 +89,9 @@ final class Beginnings {
         return matching.isEmpty() ? null : chosen;
     }
 
-    /** What came after a message of the VPN, in order; null if not all of it is there. */
+    /**
+     * Returns the matching subjects' messages after a message id, in id order, or null if any of them is unavailable.
+     */
     private @Nullable List<Chosen> missed(
             Collection<Subject> matching, long afterMsgId, long lastMsgId, long nowMillis) {
         if (afterMsgId > lastMsgId || afterMsgId < subjects.forgottenThroughMsgId()) {
@@ -135,7 +141,7 @@ final class Beginnings {
         }
     }
 
-    /** Known subjects that a filter selects, each once. */
+    /** Returns the known subjects that match any of the filters, without duplicates. */
     private Collection<Subject> matching(List<TopicFilter> filters, boolean snapshotsOnly) {
         Set<Subject> matching = new LinkedHashSet<>();
 

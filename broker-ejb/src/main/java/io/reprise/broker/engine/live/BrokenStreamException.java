@@ -2,7 +2,10 @@ package io.reprise.broker.engine.live;
 
 import org.jspecify.annotations.Nullable;
 
-/** A stream can't go on: a message of it can't be had. Its text is for the subscriber. */
+/**
+ * Thrown when a live stream must end because one of its messages is unavailable. The subscriber sees the exception's
+ * message.
+ */
 final class BrokenStreamException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -10,7 +13,9 @@ final class BrokenStreamException extends RuntimeException {
         super(reason, cause);
     }
 
-    /** How it is logged: that a slow subscriber is told to come again is nobody's concern. */
+    /**
+     * Returns the log level. Without a cause, the subscriber was merely too slow, which needs no operator's attention.
+     */
     System.Logger.Level level() {
         return getCause() == null ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING;
     }

@@ -3,7 +3,10 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.engine.live.Beginning.Chosen;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 
-/** Charges what waits for one subscriber to the memory budget. Subscribers share a message's content. Guarded by its subscriber. */
+/**
+ * Charges one subscriber's buffered messages to the memory budget. Subscribers share a message's content. Guarded by
+ * the subscriber's monitor.
+ */
 final class BufferCharge {
     /** The references to contents are charged in blocks, so that a subscriber that keeps up changes no broker-wide counter for them. */
     private static final int BLOCK_MESSAGES = 128;
@@ -26,7 +29,9 @@ final class BufferCharge {
         }
     }
 
-    /** @param taken whether the subscriber has taken it, rather than lost it */
+    /**
+     * @param taken true if the subscriber received the update, false if it was discarded
+     */
     void remove(Update update, boolean taken) {
         if (updates-- % BLOCK_MESSAGES == 0) {
             chargeReferences();
@@ -45,7 +50,7 @@ final class BufferCharge {
         }
     }
 
-    /** The subscriber has taken one of its snapshots or history messages. */
+    /** Removes the charge for one snapshot or history message that the subscriber has received. */
     void initialTaken() {
         account.progressed(MemoryAccount.PROGRESS_BYTES);
     }
@@ -65,7 +70,7 @@ final class BufferCharge {
         account.set((long) (updates / BLOCK_MESSAGES) * BLOCK_BYTES + initialMessages * CHOSEN_BYTES);
     }
 
-    /** Everything must have been removed. */
+    /** Closes the account. All messages must have been removed first. */
     void close() {
         account.close();
     }

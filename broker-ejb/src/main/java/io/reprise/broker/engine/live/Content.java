@@ -12,11 +12,13 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message on its way to live subscribers, shared by all of them: decoded once, by the first that is handed it. Thread-safe; guarded by
- * its own monitor, which may be held while the database is read: others then want the same.
+ * The content of a message for live subscribers. All subscribers share it, and the first to receive it decodes it.
+ *
+ * <p>Thread-safe. The monitor may be held during a database read, because any thread that waits for it needs the same
+ * bytes.
  */
 final class Content {
-    /** An estimate of the heap that a message needs beyond its bytes, and of that for each property. */
+    /** The estimated heap overhead per message and, below, per property. */
     private static final int OVERHEAD_BYTES = 400;
 
     private static final int PROPERTY_BYTES = 100;
@@ -52,15 +54,15 @@ final class Content {
         this.charge = new SharedBytes((long) sizeBytes + OVERHEAD_BYTES + (long) properties * PROPERTY_BYTES);
     }
 
-    /** What it costs while a subscriber holds it. */
+    /** Returns the memory that is charged while any subscriber holds this content. */
     SharedBytes charge() {
         return charge;
     }
 
     /**
-     * Of a message that was just committed.
+     * Creates the content of a message that was just committed.
      *
-     * @param body of its entry; null if it is not at hand
+     * @param body the body of its log entry; null if it is not in memory
      */
     static Content committed(MessageSlot slot, byte @Nullable [] body) {
         int from = slot.body().offset();
@@ -69,7 +71,7 @@ final class Content {
         return stored(slot, atHand ? Arrays.copyOfRange(body, from, to) : null);
     }
 
-    /** Of a message that is in memory only, so far. */
+    /** Creates the content of a direct message, which is not stored yet. */
     static Content direct(Message message, SubjectPosition position, long takenInMillis, long expirationMillis) {
         return new Content(0, false, position, takenInMillis, expirationMillis, message.sizeBytes(), null, message);
     }
@@ -103,36 +105,36 @@ final class Content {
         return takenInMillis;
     }
 
-    /** 0 if it never expires. */
+    /** Returns the expiration time, or 0 if the message never expires. */
     long expirationMillis() {
         return expirationMillis;
     }
 
-    /** As quotas count it. */
+    /** Returns the size that counts against quotas. */
     int sizeBytes() {
         return sizeBytes;
     }
 
-    /** Where it is on disk; 0 if it is not. */
+    /** Returns the id of the stored message, or 0 if it is not stored. */
     long msgId() {
         return msgId;
     }
 
-    /** It is on disk now. The loop. */
+    /** Records the id under which the message was stored. Called by the live loop. */
     void storedAs(long id) {
         msgId = id;
     }
 
-    /** Whether nothing has to be read for it. */
+    /** Returns whether the message is available without a database read. */
     synchronized boolean isInMemory() {
         return encoded != null || message != null;
     }
 
     /**
-     * The message.
+     * Returns the decoded message, reading it from the log if necessary.
      *
      * @return null if the log no longer has it
-     * @throws RuntimeException if it can't be read, or is damaged
+     * @throws RuntimeException if it cannot be read or is corrupt
      */
     @Nullable
     Message message(MessageReader reader) {
@@ -158,13 +160,13 @@ final class Content {
     }
 
     LiveMessage asLive(Message read, SubjectPosition head) {
-        // The time to live runs from the arrival, which is earlier than takenInMillis after a delay or an XA prepare.
+        // The time to live runs from the arrival, which is earlier than receivedMillis after a delay or an XA prepare.
         long arrivalMillis =
                 expirationMillis == 0 ? takenInMillis : Math.min(takenInMillis, expirationMillis - read.ttlMillis());
         return new LiveMessage(read, guaranteed, position, head, arrivalMillis);
     }
 
-    /** Whether it is a direct message that deletes its subject's snapshot. */
+    /** Returns whether this is a direct message that deletes its subject's snapshot. */
     boolean deletesSnapshot() {
         Message known = message;
         return known != null && known.deletesSnapshot();

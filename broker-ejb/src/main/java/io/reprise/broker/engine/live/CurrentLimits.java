@@ -3,7 +3,10 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.model.management.VpnSettings;
 import java.util.function.Supplier;
 
-/** The limits of the settings as they are at the moment, worked out when these change. Any thread. */
+/**
+ * Supplies the {@link LiveLimits} for the current VPN settings, and recomputes them only when the settings change.
+ * Thread-safe.
+ */
 final class CurrentLimits implements Supplier<LiveLimits> {
     private final Supplier<VpnSettings> settings;
     private volatile Known known;

@@ -12,8 +12,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Topic messages that wait for their delivery time before they reach live subscribers, snapshots and history. A guaranteed message is
- * stored, and only its id waits here. A direct message waits in memory. Thread-safe; the monitor is not held during a call to others.
+ * Topic messages that wait for their delivery time before they reach live subscribers, snapshots and history. A
+ * guaranteed message is stored, and only its id waits here. A direct message waits in memory. Thread-safe; the monitor
+ * is never held during a callback.
  */
 final class DelayedMessages {
     private static final int MAX_DIRECT_MESSAGES = 10_000;
@@ -46,7 +47,9 @@ final class DelayedMessages {
         }
     }
 
-    /** @param directDue gets direct messages in the order of their delivery times; must not block */
+    /**
+     * @param onDirectDue receives direct messages in the order of their delivery times; must not block
+     */
     DelayedMessages(LiveParts parts, Consumer<Direct> directDue) {
         this.parts = parts;
         this.directDue = directDue;

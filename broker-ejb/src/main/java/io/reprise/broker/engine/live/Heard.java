@@ -4,17 +4,17 @@ import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.model.message.Message;
 import org.jspecify.annotations.Nullable;
 
-/** What waits for the loop. */
+/** An event in the live loop's {@link Inbox}. */
 sealed interface Heard {
     /**
-     * A committed entry.
+     * A committed log entry.
      *
-     * @param body null if it is not at hand: contents are read back then
-     * @param isFarBehind whether so much waits that subscribers have to come again
+     * @param body null if the inbox had no room for it; contents are then read from the log
+     * @param isFarBehind whether the loop is so far behind that the receiving subscriptions must end and recover
      */
     record Entry(EntryHead head, byte @Nullable [] body, boolean isFarBehind) implements Heard {}
 
-    /** A direct message; null once it was dropped. Guarded by the {@link Inbox}. */
+    /** A direct message. Its {@code message} is null once the inbox has dropped it. Guarded by the {@link Inbox}. */
     final class Direct implements Heard {
         private @Nullable Message message;
         private final long takenInMillis;
@@ -38,6 +38,6 @@ sealed interface Heard {
         }
     }
 
-    /** Anything else. */
+    /** Any other work that must run on the loop. */
     record Task(Runnable work) implements Heard {}
 }

@@ -6,21 +6,24 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The guaranteed messages that are kept for history and recovery, of all subjects, by id [spec 3.2]: within their time, and within the
- * bounds of a subject and of all. A subject keeps a suffix of its messages. The loop's alone.
+ * The recent guaranteed messages of all subjects, kept by id for history requests and recovery. They are limited by
+ * age, by count per subject and by total size. Each subject keeps its newest messages without gaps. Used only by the
+ * live loop.
  */
 final class History {
-    /** What a message counts for beside its size. */
+    /** The bytes charged per message in addition to its size. */
     static final int OVERHEAD_BYTES = 64;
 
     private static final int LEAST_CAPACITY = 64;
 
     private final LiveCounters counters;
 
-    /** Tells that a subject has none left. */
+    /** Called when a subject's last message is evicted. */
     private final Consumer<Subject> emptied;
 
-    /** All messages in the order of ids, and some that are no longer in their subject's ring. */
+    /**
+     * A circular buffer of all messages in id order. It may still contain messages that their subjects have evicted.
+     */
     private long[] ids = new long[LEAST_CAPACITY];
 
     private @Nullable Subject[] subjects = new @Nullable Subject[LEAST_CAPACITY];
@@ -35,12 +38,11 @@ final class History {
         this.emptied = emptied;
     }
 
-    /** How many are kept. */
     int count() {
         return count;
     }
 
-    /** Their sizes, with {@link #OVERHEAD_BYTES} for each. */
+    /** Returns the total size, including {@link #OVERHEAD_BYTES} per message. */
     long bytes() {
         return bytes;
     }
@@ -53,7 +55,7 @@ final class History {
         return taken;
     }
 
-    /** Keeps the next message of a subject, if it may be kept; what is there of it already comes right before. */
+    /** Adds a subject's next message if the limits allow it. It must directly follow the subject's existing history. */
     void add(Subject subject, MessageSlot slot, LiveLimits limits, long nowMillis) {
         boolean hasContent = slot.body().length() > 0;
         if (!hasContent || limits.keepNone() || limits.isTooOldToKeep(slot.spooledTimeMillis(), nowMillis)) {
@@ -74,14 +76,14 @@ final class History {
         bound(limits);
     }
 
-    /** The next message of a subject is not kept, so the earlier ones go. */
+    /** Skips a subject's next message, and clears the subject's history because it would otherwise have a gap. */
     void skip(Subject subject, MessageSlot slot) {
         clear(subject);
         subject.goneThroughMsgId = slot.msgId();
         changes.raiseFloor(slot.msgId());
     }
 
-    /** What is too old goes, and what is too much by limits that were lowered. */
+    /** Evicts messages that are too old, or that exceed limits that have been lowered. */
     void age(LiveLimits limits, long nowMillis) {
         Subject oldest = oldest();
         while (oldest != null
@@ -92,7 +94,7 @@ final class History {
         bound(limits);
     }
 
-    /** Holds a subject within a bound that may have been lowered. */
+    /** Enforces the per-subject limit, which may have been lowered. */
     void bound(Subject subject, LiveLimits limits) {
         while (subject.keptCount() > limits.maxPerSubject()) {
             removeFirst(subject);
@@ -113,7 +115,10 @@ final class History {
         settle();
     }
 
-    /** Keeps none of a subject any more; whoever calls this sees to it whether that is still needed. */
+    /**
+     * Clears a subject's history. It does not call {@link #onEmptied}, so the caller must check whether the subject is
+     * still needed.
+     */
     void clear(Subject subject) {
         while (subject.keptCount() > 0) {
             dropFirst(subject);
@@ -156,7 +161,7 @@ final class History {
         }
     }
 
-    /** Whose message is the oldest of all; null if there is none. */
+    /** Returns the subject that has the oldest message, or null if the history is empty. */
     private @Nullable Subject oldest() {
         while (size > 0) {
             Subject subject = subjects[first];
@@ -184,7 +189,7 @@ final class History {
         size++;
     }
 
-    /** Makes room, and leaves out what is no longer kept. */
+    /** Resizes the circular buffer, and drops the entries of evicted messages. */
     private void resize(int capacity) {
         long[] freshIds = new long[capacity];
         @Nullable Subject[] freshSubjects = new @Nullable Subject[capacity];

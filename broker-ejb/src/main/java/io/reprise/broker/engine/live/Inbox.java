@@ -10,17 +10,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What waits for the loop, in order. Committed entries always find room, but their bodies only up to a bound; of direct messages the
- * oldest are dropped. Thread-safe: guarded by its own monitor, held for microseconds.
+ * The live loop's event queue. Committed entries are always accepted, but their bodies are kept only up to a limit.
+ * When there are too many direct messages, the oldest are dropped. Thread-safe; the monitor is held only for
+ * microseconds.
  */
 final class Inbox {
     /**
-     * How much may wait.
+     * The queue's limits.
      *
-     * @param bodyBytes of committed entries: past it, theirs are read back
-     * @param directMsgs direct messages
-     * @param directBytes the same in bytes
-     * @param farBehindMsgs committed messages: past it subscribers have to come again
+     * @param bodyBytes the total size of entry bodies; further bodies are read from the log instead
+     * @param directMsgs the number of direct messages
+     * @param directBytes the total size of direct messages
+     * @param farBehindMsgs the number of committed messages above which subscriptions end and must recover
      */
     record Bounds(long bodyBytes, int directMsgs, long directBytes, long farBehindMsgs) {
         static final Bounds USUAL = new Bounds(32 << 20, 50_000, 32 << 20, 200_000);
@@ -34,7 +35,7 @@ final class Inbox {
     private long messages;
     private long bodyBytes;
 
-    /** The first message that waits, and the first of what was taken and is not done. */
+    /** The id of the first queued message and, below, of the first message that was taken but is not processed yet. */
     private long waitingFromMsgId = Long.MAX_VALUE;
 
     private long takenFromMsgId = Long.MAX_VALUE;
@@ -69,7 +70,10 @@ final class Inbox {
         waiting.add(new Heard.Task(work));
     }
 
-    /** Everything that waits; it is taken, and each is to be {@link #done}. Only when all that was taken before is done. */
+    /**
+     * Removes and returns all queued events. The caller must report each entry to {@link #markProcessed}, and must
+     * finish one batch before it takes the next.
+     */
     synchronized List<Heard> take() {
         // The caller uses the batch without this monitor, so even an empty one must not be the list that producers
         // fill.
@@ -90,7 +94,7 @@ final class Inbox {
         return waiting.isEmpty();
     }
 
-    /** An entry that was taken is in the history, as far as it belongs there. */
+    /** Records that an entry has been processed, so that its messages are in the history if they belong there. */
     synchronized void done(Heard.Entry entry) {
         byte[] body = entry.body();
         bodyBytes -= body == null ? 0 : body.length;
@@ -99,12 +103,12 @@ final class Inbox {
                 takenFromMsgId == Long.MAX_VALUE ? takenFromMsgId : entry.head().lastMsgId() + 1;
     }
 
-    /** Everything that was taken is done. */
+    /** Records that the whole batch has been processed. */
     synchronized void allDone() {
         takenFromMsgId = Long.MAX_VALUE;
     }
 
-    /** The first message that waits or is not done; {@link Long#MAX_VALUE} if there is none. */
+    /** Returns the id of the first unprocessed message, or {@link Long#MAX_VALUE} if there is none. */
     synchronized long fromMsgId() {
         return Math.min(waitingFromMsgId, takenFromMsgId);
     }

@@ -2,9 +2,12 @@ package io.reprise.broker.engine.live;
 
 import java.util.Arrays;
 
-/** The newest messages of a subject that are kept, oldest first, with nothing missing between them. The loop's alone. */
+/** A circular buffer of one subject's newest messages, oldest first and without gaps. Used only by the live loop. */
 final class KeptRing {
-    /** Of each message: its id, when it was taken in, and its size with its lifetime in the upper half. */
+    /**
+     * Each message has three longs: its id, the time it was received, and its size with its lifetime in the upper 32
+     * bits.
+     */
     private static final int COLUMNS = 3;
 
     private long[] cells = new long[COLUMNS];

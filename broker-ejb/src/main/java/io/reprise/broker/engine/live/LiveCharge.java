@@ -7,7 +7,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Charges a VPN's snapshots and the queue of its live loop to the memory budget. For the loop, unless a method says otherwise. */
+/**
+ * Charges a VPN's snapshots and the queue of its live loop to the memory budget. Used only by the live loop, unless a
+ * method says otherwise.
+ */
 final class LiveCharge {
     private final MemoryBudget budget;
     private final LiveState state;
@@ -40,7 +43,7 @@ final class LiveCharge {
         snapshots.set(memory.bytes() - unwrittenBytes);
     }
 
-    /** Any thread. */
+    /** Safe to call from any thread. */
     private void shrinkSoon() {
         if (shrinking.compareAndSet(false, true)) {
             loop.put(() -> {
@@ -50,7 +53,10 @@ final class LiveCharge {
         }
     }
 
-    /** Whether retained direct messages arrive so much faster than they are stored that more must be discarded. Any thread. */
+    /**
+     * Returns whether retained direct messages arrive so much faster than they are stored that new ones must be
+     * discarded. Safe to call from any thread.
+     */
     boolean hasTooManyUnwritten() {
         return unwrittenBytes > budget.limitBytes() / 16 && budget.isQueueShareUsed();
     }

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.engine.traffic.Meter;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What the live side counts. Thread-safe. */
+/** The counters of a VPN's {@link LiveEngine}. Thread-safe. */
 final class LiveCounters {
     final Meter direct = new Meter();
     final LongAdder demoted = new LongAdder();

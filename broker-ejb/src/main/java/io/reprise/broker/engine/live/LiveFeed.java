@@ -5,9 +5,9 @@ import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.HistoryChanges;
 import io.reprise.broker.model.message.Message;
 
-/** What the live side hears of the log. */
+/** Receives the recovered and newly committed messages that live delivery needs. */
 public interface LiveFeed {
-    /** Nobody hears. */
+    /** A feed that ignores everything. */
     LiveFeed NONE = new LiveFeed() {
         @Override
         public void recovered(MessageSlot slot, boolean snapshot, boolean kept) {}
@@ -25,38 +25,48 @@ public interface LiveFeed {
     };
 
     /**
-     * A message that was there before: before anyone is served, in the order of ids, on one thread.
+     * Reports a stored message during recovery. Called by one thread, in id order, before any client is served.
      *
      * @param snapshot whether it is its subject's snapshot
-     * @param kept whether it is young enough for the history, if it has a place on its subject. The last message of
-     *     that subject is then told too, but others may be missing
+     * @param inHistory whether it is recent enough for the history, provided that it has a position on its subject. If
+     *     so, the subject's last message is reported too, but others may be missing
      */
     void recovered(MessageSlot slot, boolean snapshot, boolean kept);
 
     /** Called before {@link #recovered}, with the newest message that the log no longer has. */
     default void recovering(long missingThroughMsgId) {}
 
-    /** All that was there before has been told; called once, also if there was nothing. What is committed from here on has higher ids. */
+    /**
+     * Reports the end of recovery. Called once, even if there were no messages. Messages committed later have higher
+     * ids.
+     */
     void recoveredThrough(long lastMsgId);
 
     /**
-     * An entry is on disk: its messages go to live subscribers, in its order. On the committer's thread: only hands over, and never
-     * waits.
+     * Reports a stored entry, whose messages go to live subscribers in entry order. Called on the committer thread, so
+     * it only enqueues and never blocks.
      *
-     * @param body where its messages' content is, but for what was uploaded
+     * @param body the content of the entry's messages, except for uploaded ones
      */
     void committed(EntryHead head, byte[] body);
 
-    /** A guaranteed message was sent again and dropped: plain live subscribers get it once more [spec 1.5]. On the committer's thread. */
+    /**
+     * Reports a guaranteed message that was dropped as a duplicate. Live subscribers that requested no snapshot,
+     * history or recovery receive it again. Called on the committer thread.
+     */
     default void retransmitted(Message message) {}
 
     /**
-     * The oldest message that subscribers may have to read from the log although the history does not hold it. Its entry and all
-     * later ones are kept whole. {@link Long#MAX_VALUE} if there is none. Any thread.
+     * Returns the oldest message that subscribers may have to read from the log although the history does not hold it,
+     * or {@link Long#MAX_VALUE} if there is none. Its entry and all later ones must be kept intact. Safe to call from
+     * any thread.
      */
     long keptFromMsgId();
 
-    /** Returns how the history changed since the last call, including all entries committed so far. Not on the committer's thread. */
+    /**
+     * Returns how the history changed since the last call, including all entries committed so far. Must not be called
+     * on the committer thread.
+     */
     default HistoryChanges takeHistoryChanges() {
         return new HistoryChanges();
     }

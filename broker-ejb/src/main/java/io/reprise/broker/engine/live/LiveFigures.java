@@ -3,10 +3,10 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.model.live.LiveStatistics;
 
 /**
- * What there is at one moment.
+ * The sizes of a VPN's live state at one moment.
  *
- * @param snapshotBytes of contents in memory
- * @param cachedBytes of the history, with what each message counts for beside its size
+ * @param snapshotBytes the size of the snapshot contents in memory
+ * @param cachedBytes the size of the history, including the overhead per message
  */
 record LiveFigures(
         int subscribers, long subjects, long snapshots, long snapshotBytes, long cachedMsgs, long cachedBytes) {

@@ -3,14 +3,14 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.model.management.VpnSettings;
 
 /**
- * The settings of a VPN that bound its snapshots and its history, for quick use.
+ * The VPN settings that limit snapshots and history, as primitives for fast access.
  *
- * @param snapshotMillis how long a snapshot lasts; 0 = for ever
- * @param maxSnapshots of how many the content is in memory
- * @param maxSnapshotBytes how much of it
- * @param cacheMillis how long a message is kept for history; 0 = not at all
- * @param maxPerSubject how many of a subject
- * @param maxCacheBytes how much of all subjects
+ * @param snapshotMillis the lifetime of a snapshot; 0 means unlimited
+ * @param maxSnapshots the maximum number of snapshots whose content is in memory
+ * @param maxSnapshotBytes the maximum total size of that content
+ * @param cacheMillis how long a message stays in the history; 0 disables the history
+ * @param maxPerSubject the maximum number of history messages per subject
+ * @param maxCacheBytes the maximum total size of the history
  */
 record LiveLimits(
         long snapshotMillis,
@@ -29,12 +29,12 @@ record LiveLimits(
                 settings.maxCacheBytes());
     }
 
-    /** Whether a snapshot that was taken in then is one no longer: from the very millisecond at which its time is over [spec 3.1]. */
+    /** Returns whether a snapshot has expired. It expires in the exact millisecond in which its lifetime ends. */
     boolean isSnapshotExpired(long takenInMillis, long nowMillis) {
         return snapshotMillis > 0 && nowMillis - takenInMillis >= snapshotMillis;
     }
 
-    /** Whether a message that was taken in then is too old for history and recovery [spec 3.2]. */
+    /** Returns whether a message is too old for history and recovery. */
     boolean isTooOldToKeep(long takenInMillis, long nowMillis) {
         return nowMillis - takenInMillis >= cacheMillis;
     }

@@ -10,15 +10,16 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Handles what waits, in order, one thread at a time: usually one of the executor's; who asks for something handles what waits before it
- * himself. Nobody is called while it works: who is to be signalled is so afterwards. Thread-safe.
+ * Processes the events in the {@link Inbox} in order, on one thread at a time. That is usually an executor thread, but
+ * a caller of {@link #call} first processes the pending events itself. Subscribers are signalled only after the lock is
+ * released. Thread-safe.
  */
 final class LiveLoop {
     private static final System.Logger LOG = SafeLogger.of(LiveLoop.class);
 
     private static final Heard DONE = new Heard.Task(() -> {});
 
-    /** So many are handled before others are signalled, and get the thread. */
+    /** The number of events to process before signalling subscribers and yielding the thread. */
     private static final int AT_ONCE = 256;
 
     private final Inbox inbox;
@@ -29,20 +30,20 @@ final class LiveLoop {
     private final SerialWork woken;
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** What was taken and is not done: from {@link #next} on. */
+    /** The current batch. Events from index {@link #next} on are not processed yet. */
     private List<Heard> taken = List.of();
 
     private int next;
 
-    /** After an error, a subscriber may have missed a message, and must get no later one. */
+    /** Set after an error. A subscriber may have missed a message, and so must not receive any later one. */
     private boolean broken;
 
     private List<Subscriber> toSignal = new ArrayList<>();
 
     /**
-     * @param afterwards is run when some were handled
-     * @param relieve is run after that, without the lock
-     * @param failed is told of the first error, under the lock
+     * @param afterBatch runs under the lock after each batch
+     * @param relieveMemory runs after that, without the lock
+     * @param onError receives the first error, under the lock
      */
     LiveLoop(
             Inbox inbox,
@@ -59,7 +60,7 @@ final class LiveLoop {
         this.woken = new SerialWork(executor, this::run);
     }
 
-    /** Something was put into the inbox. Only hands over. */
+    /** Schedules the loop after an event was added to the inbox. Does not block. */
     void wake() {
         woken.signal();
     }
@@ -69,18 +70,18 @@ final class LiveLoop {
         wake();
     }
 
-    /** A stream that is to be signalled when this step is done. Within the loop. */
+    /** Registers a subscriber to be signalled after the current batch. Must be called from within the loop. */
     void signal(Subscriber stream) {
         toSignal.add(stream);
     }
 
-    /** Asks, when all that waits now is done. The caller's thread. */
+    /** Processes all pending events and then runs the action under the loop's lock, all on the calling thread. */
     <T> T ask(Supplier<T> question) {
         List<Subscriber> signalled;
         T answer;
         lock.lock();
         try {
-            // What is taken came before what waits, and what waits now came before this.
+            // The first call finishes the current batch, and the second processes the events queued since it was taken.
             handle(Integer.MAX_VALUE);
             handle(Integer.MAX_VALUE);
             answer = question.get();
@@ -140,7 +141,7 @@ final class LiveLoop {
         return signalled;
     }
 
-    /** Handles some of one batch; whether more of it is left. */
+    /** Processes up to {@code maxEvents} events of one batch, and returns whether the batch has more. */
     private boolean handle(int atMost) {
         if (next == taken.size()) {
             taken = inbox.take();

@@ -10,17 +10,17 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * What the live side of a VPN works with.
+ * The dependencies of a VPN's {@link LiveEngine}.
  *
- * @param vpn its name
+ * @param vpn the VPN's name
  * @param reader reads content that is no longer in memory
- * @param store what it wants done to the log
- * @param executor where its loop runs; never blocks there
- * @param timer ends the intervals of conflation
- * @param clock ages snapshots and history
- * @param settings of the VPN, as they are at the moment; cheap
- * @param memory the budget that its buffers are charged to
- * @param failed is told of an error in the loop, after which the VPN must be recovered
+ * @param store writes to the log
+ * @param executor runs the live loop, which never blocks
+ * @param timer ends conflation intervals
+ * @param clock measures the age of snapshots and history
+ * @param settings supplies the current VPN settings; must be cheap
+ * @param memory the budget that buffers are charged to
+ * @param onError receives an error from the loop, after which the VPN must be recovered
  */
 public record LiveParts(
         String vpn,

@@ -17,7 +17,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Makes events of what a stream is to hand out: reads what is not in memory. Any thread; blocks for the database. */
+/**
+ * Turns a stream's buffered items into events for its subscriber, and reads any content that is not in memory. Safe to
+ * call from any thread. May block on the database.
+ */
 final class LiveReading {
     private static final System.Logger LOG = SafeLogger.of(LiveReading.class);
 
@@ -60,9 +63,9 @@ final class LiveReading {
     }
 
     /**
-     * A snapshot's message; null if it has expired, or was replaced and is gone.
+     * Returns a snapshot's message, or null if it has expired or was replaced and deleted.
      *
-     * @throws RuntimeException if it can't be read, or is damaged
+     * @throws RuntimeException if it cannot be read or is corrupt
      */
     @Nullable
     LiveMessage message(Snapshot snapshot) {
@@ -83,7 +86,10 @@ final class LiveReading {
                 || Expiry.hasPassed(snapshot.expirationMillis(), nowMillis);
     }
 
-    /** Returns whether a message is due and has not expired. The content decides, as the log's heads of older releases may not say. */
+    /**
+     * Returns whether a message is due and has not expired. This checks the content, because entry heads written by
+     * older releases may lack these times.
+     */
     boolean isDeliverable(LiveMessage live) {
         long nowMillis = parts.clock().millis();
         return live.message().deliveryTimeMillis() <= nowMillis

@@ -34,14 +34,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The live side of a VPN for as long as this broker serves it [spec 1.5, 3; LOG.md L27, L28]: events go into an {@link Inbox}, one thread
- * at a time makes {@link LiveState} of them, and subscribers' own threads read what they are handed. Thread-safe.
+ * Serves a VPN's live subscribers, snapshots and history for one ownership epoch [LOG.md L27, L28]. Events enter an
+ * {@link Inbox}, the {@link LiveLoop} applies them to the {@link LiveState}, and each subscriber's own thread reads the
+ * resulting messages. Thread-safe.
  */
 public final class LiveSide implements LiveFeed {
-    /** The largest message any endpoint may take [spec 1.2]. */
+    /** The largest message that any endpoint accepts. */
     private static final int MAX_MESSAGE_BYTES = 30_000_000;
 
-    /** How often a snapshot is looked for again that is replaced while it is read. */
+    /** The maximum number of attempts to read a snapshot that keeps being replaced during the read. */
     private static final int SNAPSHOT_ATTEMPTS = 10;
 
     private static final int EXPIRY_BATCH = 1_000;
@@ -88,7 +89,7 @@ public final class LiveSide implements LiveFeed {
         charge.update();
     }
 
-    // ---- what the log tells ----
+    // ---- events from the log ----
 
     @Override
     public void recovered(MessageSlot slot, boolean snapshot, boolean kept) {
@@ -157,7 +158,7 @@ public final class LiveSide implements LiveFeed {
 
     @Override
     public long keptFromMsgId() {
-        // In this order: a message is noted as unread before it leaves the inbox.
+        // The order matters: a message is recorded as unread before it leaves the inbox.
         long waiting = inbox.fromMsgId();
         return Math.min(waiting, state.subjects().unread().fromMsgId());
     }
@@ -181,7 +182,7 @@ public final class LiveSide implements LiveFeed {
         return subscribe(request, ready, ClientTally.NOBODY);
     }
 
-    /** The same, for one of the VPN's clients. */
+    /** Subscribes, and counts the subscription in a client's statistics. */
     public LiveSubscription subscribe(LiveRequest request, Runnable ready, ClientTally client) {
         requireServed();
         if (request.start() instanceof LiveStart.AfterPosition
@@ -202,7 +203,7 @@ public final class LiveSide implements LiveFeed {
         publish(direct, ClientTally.NOBODY);
     }
 
-    /** The same, for one of the VPN's clients. */
+    /** Publishes a direct message, and counts it in a client's statistics. */
     public void publish(Message direct, ClientTally client) {
         requireServed();
         if (direct.deliveryMode() != DeliveryMode.DIRECT) {
@@ -220,7 +221,8 @@ public final class LiveSide implements LiveFeed {
                     "at most " + MAX_MESSAGE_BYTES + " B");
         }
         if (direct.retained()) {
-            // What has no stored form is refused here: later nobody could be told.
+            // Reject a message that cannot be encoded now. When it is stored later, the publisher can no longer be
+            // notified.
             MessageCodec.encode(direct);
         }
         counters.direct.add(parts.clock().millis(), direct.sizeBytes());
@@ -253,12 +255,12 @@ public final class LiveSide implements LiveFeed {
         }
     }
 
-    /** Direct messages published. */
+    /** Returns the meter of published direct messages. */
     public Meter received() {
         return counters.direct;
     }
 
-    /** Messages handed to live subscribers. */
+    /** Returns the meter of messages delivered to live subscribers. */
     public Meter sent() {
         return counters.delivered;
     }
@@ -271,7 +273,10 @@ public final class LiveSide implements LiveFeed {
         }
     }
 
-    /** This broker no longer serves the VPN: every subscription ends, nothing is published any more. Any thread; a second call does nothing. */
+    /**
+     * Ends all subscriptions and rejects further publishes, because this broker no longer serves the VPN. Idempotent,
+     * and safe to call from any thread.
+     */
     public void end(String reason) {
         if (endReason == null) {
             endReason = reason;
@@ -306,17 +311,16 @@ public final class LiveSide implements LiveFeed {
     }
 
     /**
-     * The snapshots there are, in the order of their subjects.
+     * Returns a page of snapshots, sorted by subject.
      *
      * @param afterSubject exclusive; empty for the first page
-     * @param limit 1 and more
+     * @param limit at least 1
      */
     public List<SnapshotView> snapshots(String afterSubject, int limit) {
         requireServed();
         return loop.ask(() -> state.snapshots(afterSubject, limit));
     }
 
-    /** The snapshot of one subject. */
     public Optional<SnapshotView> snapshotView(String subject) {
         requireServed();
         return loop.ask(() -> state.snapshotView(subject));
@@ -329,11 +333,11 @@ public final class LiveSide implements LiveFeed {
         return wasThere;
     }
 
-    // ---- duties ----
+    // ---- background tasks ----
 
     /**
-     * Has direct snapshots written that are not on disk yet. Called every {@code snapshotFlushInterval}; blocks for the database if some
-     * are large.
+     * Writes the direct snapshots that are not stored yet. Called every {@code snapshotFlushInterval}. Blocks on the
+     * database if large snapshots must be uploaded.
      */
     public void flush() {
         List<DirectSnapshot> unwritten = loop.ask(state::takeUnwritten);
@@ -342,7 +346,8 @@ public final class LiveSide implements LiveFeed {
         }
         try {
             LiveStore.Ready ready = parts.store().ready(unwritten);
-            // Within the loop: one that is deleted is so before this, and not wanted any more, or behind it in the log.
+            // Submit from within the loop. A concurrent deletion then either comes first and excludes the snapshot, or
+            // follows it in the log.
             loop.ask(() -> ready.store(state::isBeingWritten))
                     .whenDecided(Runnable::run, outcome -> settled(!isNotStored(outcome)));
         } catch (RuntimeException e) {
@@ -359,7 +364,10 @@ public final class LiveSide implements LiveFeed {
         loop.put(() -> state.settled(isWritten));
     }
 
-    /** Removes what is too old or has expired, which is never served anyway, and retries delayed messages. Blocks for the database. */
+    /**
+     * Evicts old and expired messages, which are already hidden from subscribers, and retries delayed messages. Blocks
+     * on the database.
+     */
     public void age() {
         loop.ask(() -> {
             state.age();
@@ -379,7 +387,7 @@ public final class LiveSide implements LiveFeed {
         return figures.with(counters, parts.store());
     }
 
-    /** What streams ask for. */
+    /** The operations that this engine provides to its streams. */
     private final class Host implements StreamHost {
         @Override
         public LiveEvent.@Nullable Received read(Chosen chosen, Predicate<String> laterFollows) {

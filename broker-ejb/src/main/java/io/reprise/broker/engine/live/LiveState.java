@@ -23,15 +23,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happens to subjects and subscribers at each event. The loop's alone: one event at a time, in order, nothing is read and nobody is
- * waited for.
+ * Applies each event to the subjects and subscribers. Used only by the live loop, one event at a time and in order. It
+ * never blocks or reads the database.
  */
 final class LiveState {
     private final LiveCounters counters;
     private final Supplier<LiveLimits> settings;
     private final InstantSource clock;
 
-    /** Takes streams that are to be signalled. */
+    /** Receives the subscribers that must be signalled. */
     private final Consumer<Subscriber> signals;
 
     private final Subjects subjects;
@@ -60,7 +60,7 @@ final class LiveState {
         return subscriptions.count();
     }
 
-    // ---- what the log tells ----
+    // ---- events from the log ----
 
     void recovered(MessageSlot slot, boolean isSnapshot, boolean isKept) {
         subjects.recovered(slot, isSnapshot, isKept, settings.get(), clock.millis());
@@ -144,7 +144,7 @@ final class LiveState {
         }
     }
 
-    /** What was direct and in memory is on disk now, unless there is a newer one. */
+    /** Records that a direct snapshot has been stored, unless a newer snapshot has replaced it. */
     private void stored(MessageSlot slot, LiveLimits limits) {
         Subject subject = subjects.known(slot.topic());
         Content written = subject == null ? null : unwritten.written(subject);
@@ -164,7 +164,10 @@ final class LiveState {
 
     // ---- direct messages ----
 
-    /** @param arrivalMillis from when its time to live runs; earlier than {@code takenInMillis} if it was delayed */
+    /**
+     * @param arrivalMillis the start of the time to live; earlier than {@code receivedMillis} if the message was
+     *     delayed
+     */
     void direct(Message message, long takenInMillis, long arrivalMillis) {
         String topic = message.topic().text();
         Subject known = subjects.known(topic);
@@ -181,7 +184,7 @@ final class LiveState {
         }
     }
 
-    /** A message published once more: without a number, and for those only who take what comes [spec 3]. */
+    /** Delivers a duplicate publish, without a position, to the subscribers that requested no initial messages. */
     void retransmitted(Message message, long takenInMillis) {
         String topic = message.topic().text();
         Content content = Content.direct(
@@ -198,7 +201,7 @@ final class LiveState {
         return unwritten.take();
     }
 
-    /** Whether one that was taken to be written is still its subject's snapshot. */
+    /** Returns whether a snapshot that was taken for writing is still its subject's current snapshot. */
     boolean isBeingWritten(DirectSnapshot taken) {
         Subject subject = subjects.known(taken.message().topic().text());
         Content written = subject == null ? null : unwritten.written(subject);
@@ -252,7 +255,7 @@ final class LiveState {
         subscriptions.remove(stream);
     }
 
-    /** Nobody is served any more. */
+    /** Ends all current and future subscriptions. */
     void end(String reason) {
         endReason = reason;
         endAll(reason);
@@ -269,14 +272,17 @@ final class LiveState {
         }
     }
 
-    /** A tap makes no promise about gaps. */
+    /** Ends a subscriber that missed a message. A tap continues, because it is allowed to have gaps. */
     private void reportGap(Subscriber stream) {
         if (!(stream instanceof Tap)) {
             end(stream, "missed a delayed message: the VPN's limit for delayed messages is reached");
         }
     }
 
-    /** A tap drops messages instead of ending, and may not even want this one. */
+    /**
+     * Ends a subscriber because the loop is far behind. A tap drops messages instead of ending, and may not even select
+     * this one.
+     */
     private void offerLate(Subscriber stream, Update update) {
         if (stream instanceof Tap) {
             offer(stream, update);
@@ -304,7 +310,10 @@ final class LiveState {
 
     // ---- snapshots ----
 
-    /** The snapshots whose subjects come after {@code afterSubject}, in their order; what has expired is still there until it is swept. */
+    /**
+     * Returns the snapshots whose subjects sort after {@code afterSubject}, in order. Expired ones are listed until
+     * they are swept.
+     */
     List<SnapshotView> snapshots(String afterSubject, int limit) {
         return subjects.snapshots().after(afterSubject, limit).stream()
                 .map(LiveState::view)
@@ -321,7 +330,7 @@ final class LiveState {
         return new SnapshotView(subject.topic, subject.snapshotMsgId, subject.snapshotMillis, subject.content != null);
     }
 
-    /** A subject's snapshot; null if there is none. */
+    /** Returns a subject's snapshot, or null if it has none. */
     Beginning.@Nullable Snapshot snapshot(String topic) {
         Subject subject = subjects.known(topic);
         return subject != null && subject.servesSnapshot(settings.get(), clock.millis())
@@ -330,10 +339,10 @@ final class LiveState {
     }
 
     /**
-     * Takes away a snapshot as far as it is not on disk. What is there, or is being written, is to be deleted there, and is gone when the
-     * log tells so.
+     * Removes a subject's snapshot if it is not stored yet. The caller must also delete it from the log, because it may
+     * be stored or being written. A stored snapshot is removed here when that deletion commits.
      *
-     * @return whether there is a snapshot, on disk or not
+     * @return whether the subject had a snapshot, stored or not
      */
     boolean removeUnwritten(String topic) {
         boolean isThere = snapshot(topic) != null;

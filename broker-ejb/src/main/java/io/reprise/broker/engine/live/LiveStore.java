@@ -10,72 +10,78 @@ import java.util.Map;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 
-/** What the live side wants done to the log. Thread-safe. */
+/** The log operations that the {@link LiveEngine} needs. Thread-safe. */
 public interface LiveStore {
-    /** Makes direct retained messages ready to be stored as snapshots, one of a subject. Blocks for the database if some are large. */
+    /**
+     * Prepares retained direct messages, at most one per subject, to be stored as snapshots. Blocks on the database if
+     * large ones must be uploaded.
+     */
     Ready ready(List<DirectSnapshot> snapshots);
 
-    /** Snapshots ready to be stored; that is asked for once. */
+    /** Snapshots that are ready to be stored. Can be used only once. */
     interface Ready {
         /**
-         * Stores them. One whose subject has got a newer guaranteed one meanwhile is left out. They come back in {@link
-         * LiveFeed#committed}, direct and placed on {@code VpnState.SNAPSHOTS}. Only hands over; what is deleted after that is so behind it.
+         * Submits the snapshots without blocking. A deletion that is submitted later follows them in the log. A
+         * snapshot is skipped if its subject has since received a newer guaranteed one. Stored snapshots are reported
+         * to {@link LiveFeed#committed} as direct messages placed on {@code VpnState.SNAPSHOTS}.
          *
-         * @param isWanted which of them still are to be stored
+         * @param isCurrent selects the snapshots that should still be stored
          */
         PendingOutcome store(Predicate<DirectSnapshot> isWanted);
     }
 
     /**
-     * A direct retained message.
+     * A retained direct message.
      *
-     * @param position that of the newest guaranteed message before it
-     * @param afterMsgId the newest message of the VPN before it, as {@link LiveFeed#committed} told
-     * @param takenInMillis milliseconds of the epoch
-     * @param expirationMillis milliseconds of the epoch; 0 if it never expires
+     * @param position the position of the subject's newest guaranteed message before it
+     * @param afterMsgId the VPN's newest message before it, as reported to {@link LiveFeed#committed}
+     * @param receivedMillis in epoch milliseconds
+     * @param expirationMillis in epoch milliseconds; 0 if it never expires
      */
     record DirectSnapshot(
             Message message, SubjectPosition position, long afterMsgId, long takenInMillis, long expirationMillis) {}
 
-    /** Removes snapshots that have expired, unless they were replaced meanwhile. The outcome has their number. */
+    /** Removes expired snapshots, unless they have been replaced. The outcome has the number removed. */
     PendingOutcome expireSnapshots(Map<String, Long> msgIdsBySubject);
 
     /**
-     * Publishes stored delayed messages on their subjects, in this order. Does not block, and may be repeated for the same ids.
+     * Publishes stored delayed messages on their subjects, in the given order. Does not block, and may be repeated for
+     * the same ids.
      *
-     * @param done gets how many ids from the start of the list no longer wait; 0 after a failure
+     * @param done receives the number of ids, from the start of the list, that no longer wait; 0 after a failure
      */
     void publishDelayed(List<Long> msgIds, IntConsumer done);
 
-    /** Takes away the snapshot of a subject; the outcome tells how many there were on disk: 0 or 1. */
+    /** Deletes a subject's snapshot. The outcome has the number of stored snapshots removed, which is 0 or 1. */
     PendingOutcome delete(String subject);
 
     /**
-     * Hands a direct message to the endpoints and the replay log that attract it, as far as there is room. Does not wait, but with {@code
-     * promotionPolicy=backpressure}. For {@link LiveSubjects#publish}, after the message was put in its place among the live ones.
+     * Promotes a direct message to the matching endpoints and the replay log, if they have room. Blocks only with
+     * {@code promotionPolicy=backpressure}. Called by {@link LiveSubjects#publish} after the message has been queued
+     * for live subscribers.
      *
-     * @param client whose message it is
+     * @param client the publisher's statistics
      */
     void promote(Message direct, ClientTally client);
 
     /**
-     * If a guaranteed message to its subject was published and is not decided, keeps a direct one behind it [LOG.md L28].
+     * Defers a direct message while a guaranteed message on the same subject is waiting to be committed [LOG.md L28].
      *
-     * @param then has the direct message follow; called once, on a thread of the broker, when what was undecided was told by {@link
-     *     LiveFeed#committed} or refused
-     * @param lost is called instead if there is no room to wait, or the end comes before
-     * @return whether it is kept, or lost; else the caller goes on by itself
+     * @param onReady delivers the direct message. Called once, on a broker thread, after the guaranteed message was
+     *     reported to {@link LiveFeed#committed} or rejected
+     * @param onLost called instead if there is no room to wait, or the VPN stops first
+     * @return true if the message was deferred or lost; false if the caller must deliver it
      */
     default boolean follow(Message direct, Runnable then, Runnable lost) {
         return false;
     }
 
-    /** Direct messages stored for at least one endpoint or the replay log. */
+    /** Returns the number of direct messages stored for at least one endpoint or the replay log. */
     default long promotedMsgs() {
         return 0;
     }
 
-    /** Direct messages that endpoints or the log attract, and that were not stored. */
+    /** Returns the number of direct messages that matched an endpoint or the replay log but were not stored. */
     default long promotionDiscards() {
         return 0;
     }

@@ -16,17 +16,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A live subscription: filled by the loop, emptied by its subscriber's thread, which does the reading. Thread-safe: guarded by its own
- * monitor, which is never held while something is read or anybody is called.
+ * A live subscription. The live loop fills its buffer, and the subscriber's thread empties it and reads the content.
+ * Thread-safe; the monitor is never held during a read or the subscriber's callback.
  */
 final class LiveStream extends Subscriber implements LiveSubscription, Revocable, MemoryHolder {
 
     private static final System.Logger LOG = SafeLogger.of(LiveStream.class);
 
     private enum State {
-        /** Something can be polled, or may be. */
+        /** New messages can arrive. */
         ALIVE,
-        /** Nothing more comes, but what is there can be polled. */
+        /** No new messages arrive, but buffered ones can still be polled. */
         ENDED,
         /** Nothing can be polled. */
         OVER
@@ -80,9 +80,9 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         return state == State.ALIVE;
     }
 
-    // ---- the loop ----
+    // ---- called by the live loop ----
 
-    /** What it gets first; whether it is to be {@link #signal}led. */
+    /** Sets the initial messages, and returns whether the caller must call {@link #signal}. */
     synchronized boolean begin(Beginning chosen) {
         if (state != State.OVER) {
             replaceBeginning(chosen);
@@ -150,7 +150,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         breakOff("did not keep up: " + reason);
     }
 
-    /** The interval is over. */
+    /** Makes the conflated messages available at the end of a conflation interval. */
     void release() {
         boolean isReady;
         synchronized (this) {
@@ -162,7 +162,10 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         }
     }
 
-    /** Ends it; what is there can still be polled. Whether that was new; then it is to be signalled. */
+    /**
+     * Ends the stream; buffered messages can still be polled. Returns true if it was alive, in which case it must be
+     * signalled.
+     */
     @Override
     synchronized boolean end(String reason) {
         if (state != State.ALIVE) {
@@ -194,7 +197,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         }
     }
 
-    /** Tells its subscriber that there is something. Without any lock. */
+    /** Notifies the subscriber that it should poll. Must be called without holding a lock. */
     @Override
     void signal() {
         try {
@@ -213,7 +216,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         return was;
     }
 
-    // ---- its subscriber ----
+    // ---- called by the subscriber ----
 
     @Override
     public @Nullable LiveEvent poll() {
@@ -240,7 +243,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         return null;
     }
 
-    /** A message to be read, or an event; null if there is nothing. */
+    /** Returns the next event or unread message, or null if there is none. */
     private synchronized @Nullable Object take() {
         Object taken = state == State.OVER ? null : takeNext();
         hasNothing = taken == null;
@@ -294,7 +297,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         return buffer.takeDiscarded();
     }
 
-    /** Ends it here: what would follow has a hole before it. */
+    /** Ends the stream at once and discards its buffer, because later messages would follow a gap. */
     private void breakOff(String reason) {
         synchronized (this) {
             if (state == State.OVER) {
@@ -307,7 +310,7 @@ final class LiveStream extends Subscriber implements LiveSubscription, Revocable
         signal();
     }
 
-    /** Once. */
+    /** Enters the final state and frees the buffer. Must be called only once. */
     private void over() {
         client.unsubscribed();
         state = State.OVER;

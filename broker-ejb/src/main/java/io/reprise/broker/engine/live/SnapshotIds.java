@@ -2,7 +2,10 @@ package io.reprise.broker.engine.live;
 
 import org.jspecify.annotations.Nullable;
 
-/** Subjects by the id of their snapshot on disk: open addressing, some 20 bytes each. The loop's alone. */
+/**
+ * Maps the id of a stored snapshot to its subject. Uses open addressing, at about 20 bytes per entry. Used only by the
+ * live loop.
+ */
 final class SnapshotIds {
     private static final int LEAST_CAPACITY = 16;
 
@@ -35,7 +38,8 @@ final class SnapshotIds {
         size--;
         int next = (hole + 1) & (ids.length - 1);
         while (subjects[next] != null) {
-            // One moves into the hole unless its own place lies behind it: then it would not be found there.
+            // Move an entry into the hole, unless its home slot is after the hole, where a lookup would no longer find
+            // it.
             if (((next - home(ids[next])) & (ids.length - 1)) >= ((next - hole) & (ids.length - 1))) {
                 ids[hole] = ids[next];
                 subjects[hole] = subjects[next];
@@ -49,7 +53,7 @@ final class SnapshotIds {
         }
     }
 
-    /** Where the id is, or would be. */
+    /** Returns the slot that holds the id, or the free slot where it would be inserted. */
     private int place(long msgId) {
         int place = home(msgId);
         while (subjects[place] != null && ids[place] != msgId) {

@@ -13,12 +13,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshots of a VPN, in the order in which they were taken in: past its bounds, the content of the least recently updated leaves
- * memory [spec 3.1]; what is not on disk yet stays. The loop's alone.
+ * A VPN's snapshots, in order of their last update. When a limit is exceeded, the content of the least recently updated
+ * snapshots is evicted from memory. Content that is not stored yet is never evicted. Used only by the live loop.
  */
 final class SnapshotMemory {
     private final SnapshotIds ids = new SnapshotIds();
-    /** For who looks for them by name. */
+    /** Sorted by topic, for listing and wildcard searches. */
     private final NavigableMap<String, Subject> byTopic = new TreeMap<>();
 
     /** The snapshots that have a time to live. */
@@ -29,7 +29,7 @@ final class SnapshotMemory {
     private @Nullable Subject oldest;
     private @Nullable Subject newest;
 
-    /** The oldest whose content may have to leave memory; null if there is none. */
+    /** The oldest snapshot that eviction has not visited yet; null if there is none. */
     private @Nullable Subject nextToLeave;
 
     private long count;
@@ -41,17 +41,17 @@ final class SnapshotMemory {
         return count;
     }
 
-    /** Of contents in memory. */
+    /** Returns the size of the contents in memory. */
     long bytes() {
         return bytes;
     }
 
-    /** Of the contents in memory that are not on disk yet. */
+    /** Returns the size of the contents that are not stored yet. */
     long unwrittenBytes() {
         return unwrittenBytes;
     }
 
-    /** Subjects with a snapshot whose topics come after {@code afterTopic}, in the order of topics, at most so many. */
+    /** Returns up to {@code limit} subjects with a snapshot whose topics sort after {@code afterTopic}, in order. */
     List<Subject> after(String afterTopic, int limit) {
         return byTopic.tailMap(afterTopic, false).values().stream()
                 .filter(Subject::hasVisibleSnapshot)
@@ -63,17 +63,17 @@ final class SnapshotMemory {
         search.forEach(byTopic, action);
     }
 
-    /** The subject whose snapshot on disk this is; null if it is none. */
+    /** Returns the subject whose stored snapshot has this id, or null. */
     @Nullable
     Subject subjectOf(long msgId) {
         return ids.get(msgId);
     }
 
     /**
-     * A subject has a new snapshot.
+     * Sets a subject's snapshot.
      *
-     * @param msgId 0 if it is not on disk
-     * @param content null if it is on disk only
+     * @param msgId 0 if it is not stored yet
+     * @param content null if it is not in memory
      */
     void put(
             Subject subject,
@@ -105,7 +105,7 @@ final class SnapshotMemory {
         bound(limits);
     }
 
-    /** The content of its snapshot is on disk now. */
+    /** Records that a subject's snapshot has been stored. */
     void stored(Subject subject, Content content, long msgId, LiveLimits limits) {
         unwrittenBytes -= subject.snapshotMsgId == 0 ? content.sizeBytes() : 0;
         content.storedAs(msgId);
@@ -116,13 +116,16 @@ final class SnapshotMemory {
         }
     }
 
-    /** A subject has no snapshot any more. */
+    /** Removes a subject's snapshot. */
     void remove(Subject subject) {
         byTopic.remove(subject.topic);
         unlink(subject);
     }
 
-    /** Every snapshot whose time is over goes; {@code gone} is told of each afterwards. */
+    /**
+     * Removes the snapshots that have exceeded the VPN's snapshot lifetime, and passes each subject to {@code
+     * onRemoved}.
+     */
     void expire(LiveLimits limits, long nowMillis, Consumer<Subject> gone) {
         Subject next = oldest;
         while (next != null && limits.isSnapshotExpired(next.snapshotMillis, nowMillis)) {
@@ -157,7 +160,10 @@ final class SnapshotMemory {
         }
     }
 
-    /** Drops half of the contents that can be read back. It passes those that {@link #bound} skipped while they were unwritten. */
+    /**
+     * Evicts half of the contents that can be read back, including those that {@link #enforceLimits} skipped while they
+     * were unwritten.
+     */
     void dropOlderHalf() {
         long targetBytes = (bytes + unwrittenBytes) / 2;
         for (Subject next = oldest; next != null && bytes > targetBytes; next = next.newerSnapshot) {

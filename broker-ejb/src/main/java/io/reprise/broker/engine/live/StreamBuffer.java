@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What waits for one subscriber, within its bounds: without room the oldest direct messages go, never a guaranteed one [spec 1.5, 3.4].
- * With conflation the newest of each subject waits for the end of the interval first, in the order in which these came. Guarded by its
- * stream.
+ * One subscriber's bounded buffer. When it is full, the oldest direct messages are dropped; guaranteed messages never
+ * are. With conflation, the newest message of each subject is held until the interval ends, in arrival order. Guarded
+ * by the stream's monitor.
  */
 final class StreamBuffer {
     private final int maxMessages;
@@ -34,7 +34,7 @@ final class StreamBuffer {
         this.maxBytes = maxBytes;
     }
 
-    /** Adds one; false if it is guaranteed and there is no room. */
+    /** Adds an update. Returns false if it is guaranteed and there is no room. */
     boolean add(Update update) {
         if (!makeRoom(update)) {
             return false;
@@ -46,7 +46,10 @@ final class StreamBuffer {
         return true;
     }
 
-    /** The same, in the place of what waits of its subject for the end of the interval. */
+    /**
+     * Like {@link #add}, but holds the update until the interval ends, and replaces any held update of the same
+     * subject.
+     */
     boolean conflate(Update update) {
         Update before = conflated.remove(update.topic());
         if (before != null) {
@@ -62,7 +65,7 @@ final class StreamBuffer {
         return true;
     }
 
-    /** The interval is over; whether something can be taken for that. */
+    /** Makes the conflated updates available to {@link #poll}, and returns whether there were any. */
     boolean release() {
         boolean any = !conflated.isEmpty();
         for (Update update : conflated.values()) {
@@ -72,7 +75,7 @@ final class StreamBuffer {
         return any;
     }
 
-    /** Takes the oldest; null if there is none. */
+    /** Removes and returns the oldest update, or null if there is none. */
     @Nullable
     Update poll() {
         Update first = guaranteed.peek();
@@ -85,24 +88,27 @@ final class StreamBuffer {
         return taken;
     }
 
-    /** Whether nothing can be taken. */
+    /** Returns whether there is nothing to poll. Updates held for conflation do not count. */
     boolean isEmpty() {
         return guaranteed.isEmpty() && direct.isEmpty();
     }
 
-    /** How many were dropped since {@link #takeDiscarded}. */
+    /** Returns the number of messages dropped since the last {@link #takeDiscarded}. */
     long discarded() {
         return discarded;
     }
 
-    /** How many were dropped since the last call. */
+    /** Returns the number of dropped messages, and resets it. */
     long takeDiscarded() {
         long result = discarded;
         discarded = 0;
         return result;
     }
 
-    /** Whether every later message of a subject is or was in it: if none was ever dropped, or one still waits. */
+    /**
+     * Returns whether the subscriber will see a subject's later message: either nothing was ever dropped, or one is
+     * buffered.
+     */
     boolean hasLater(String topic) {
         return !everDiscarded
                 || conflated.containsKey(topic)
@@ -130,7 +136,10 @@ final class StreamBuffer {
         conflated.clear();
     }
 
-    /** False if there is none, and the message is one that may not be lost; a direct one is lost then. */
+    /**
+     * Drops direct messages until the update fits. If it still does not fit, returns false for a guaranteed update, and
+     * counts a direct one as discarded.
+     */
     private boolean makeRoom(Update update) {
         while (!fits(update)) {
             Update oldest = takeOldestDirect();
@@ -147,7 +156,7 @@ final class StreamBuffer {
         return true;
     }
 
-    /** One finds room in an empty buffer, however large it is. */
+    /** Returns whether there is room for the update. An empty buffer accepts a message of any size. */
     private boolean fits(Update update) {
         return messages == 0 || (messages < maxMessages && bytes + update.sizeBytes() <= maxBytes);
     }

@@ -5,35 +5,34 @@ import io.reprise.broker.model.live.LiveEvent;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What a stream needs of its VPN. Any thread. */
+/** The operations that a stream needs from its VPN. Thread-safe. */
 interface StreamHost {
     /**
-     * Reads what is chosen; null if it need not come.
+     * Reads a snapshot or history message, or returns null if it should be skipped.
      *
-     * @param laterFollows whether a later message of a subject is on its way
-     * @throws BrokenStreamException if it can't be had
+     * @param hasLaterUpdate tests whether the subscriber will receive a later message on a subject
+     * @throws BrokenStreamException if the message is unavailable
      */
     LiveEvent.@Nullable Received read(Chosen chosen, Predicate<String> laterFollows);
 
     /**
      * Reads a live message.
      *
-     * @throws BrokenStreamException if it can't be had
+     * @throws BrokenStreamException if the message is unavailable
      */
     LiveEvent.Received read(Update update, long discardedBefore);
 
     /** Returns whether a live message has expired, and must be skipped. */
     boolean isExpired(Update update);
 
-    /** Counts a recovery. */
     void recovered(boolean isComplete);
 
-    /** Counts direct messages lost in its buffer. */
+    /** Counts direct messages that were dropped from a stream's buffer. */
     void lost(long directMessages);
 
-    /** It has no use for messages any more. Only hands over. */
+    /** Removes a stream from the subscriptions. Does not block. */
     void leaves(LiveStream stream);
 
-    /** Calls {@link LiveStream#release} when the interval is over. Only hands over. */
+    /** Schedules {@link LiveStream#endConflationInterval}. Does not block. */
     void releaseLater(LiveStream stream, long intervalMillis);
 }

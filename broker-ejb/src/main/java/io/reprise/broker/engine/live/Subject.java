@@ -6,31 +6,31 @@ import io.reprise.broker.model.live.SubjectPosition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A topic as live subscribers see it. There may be millions: every field counts. The loop's alone, but for {@link #content}, which any
- * thread reads.
+ * The live state of one topic. There may be millions of instances, so avoid adding fields. Used only by the live loop,
+ * except that any thread may read {@link #content}.
  */
 final class Subject {
     final String topic;
 
-    /** Its newest guaranteed message; a snapshot's if no more is known. */
+    /** The position of the newest guaranteed message, or of the snapshot if nothing later is known. */
     SubjectPosition head = SubjectPosition.NONE;
 
-    /** Whether no later one can have been missed: else nobody is told that he has missed nothing. */
+    /** Whether {@link #head} is certainly the newest position. If not, a recovery is never reported as complete. */
     boolean isHeadSure;
 
     /** Whether it is in the sorted index of subjects that have no snapshot. */
     boolean isIndexed;
 
-    /** No message up to this id can be had from the history. */
+    /** Messages up to this id are no longer available from the history. */
     long goneThroughMsgId;
 
-    /** Subscribers that named it. */
+    /** The ids of the subscribers with an exact subscription to this subject. */
     EndpointIds exact = EndpointIds.none();
 
     @Nullable
     KeptRing kept;
 
-    /** The snapshot, if it is on disk; else 0. */
+    /** The id of the stored snapshot; 0 if none is stored. */
     long snapshotMsgId;
 
     long snapshotMillis;
@@ -38,7 +38,7 @@ final class Subject {
     /** When the snapshot's time to live ends; 0 if never. */
     long snapshotExpirationMillis;
 
-    /** The snapshot, if it is in memory. One that is not on disk is. */
+    /** The snapshot's content, if it is in memory. A snapshot that is not stored yet is always in memory. */
     volatile @Nullable Content content;
 
     @Nullable
@@ -55,7 +55,7 @@ final class Subject {
         return snapshotMsgId != 0 || content != null;
     }
 
-    /** A direct deletion holds the snapshot's place until it is written, and is never served. */
+    /** A direct message that deletes the snapshot takes its place until it is written, but is never served. */
     boolean hasVisibleSnapshot() {
         Content held = content;
         return held == null ? snapshotMsgId != 0 : !held.deletesSnapshot();
@@ -71,7 +71,7 @@ final class Subject {
         return kept == null ? 0 : kept.size();
     }
 
-    /** Whether nobody would miss it. */
+    /** Returns whether the subject has no snapshot, history or exact subscribers, and so can be removed. */
     boolean isForgettable() {
         return !hasSnapshot() && keptCount() == 0 && exact.isEmpty();
     }

@@ -13,19 +13,19 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The subjects of a VPN: where their numbering stands, their snapshots, their history [spec 3.1, 3.2]. What nobody would miss is
- * forgotten. The loop's alone.
+ * A VPN's subjects, with their positions, snapshots and history. Unused subjects are removed. Used only by the live
+ * loop.
  */
 final class Subjects {
     private final Map<String, Subject> byTopic = new HashMap<>();
 
-    /** Subjects that have had a message. Those with a snapshot are sorted by {@link #snapshots}. */
+    /** The subjects in use that have no snapshot, sorted for wildcard searches. {@link #snapshots} sorts the others. */
     private final NavigableMap<String, Subject> withoutSnapshot = new TreeMap<>();
 
     private final SnapshotMemory snapshots = new SnapshotMemory();
     private final History history;
 
-    /** No message up to this id can be had of subjects that are forgotten. */
+    /** Messages up to this id are unavailable for subjects that have been removed. */
     private long forgottenThroughMsgId;
 
     private long firstKeptMsgId = Long.MAX_VALUE;
@@ -69,7 +69,7 @@ final class Subjects {
         return history;
     }
 
-    /** No message up to this id can be had of subjects that are not {@link #known}. */
+    /** Returns the id up to which messages are unavailable for subjects that {@link #find} does not return. */
     long forgottenThroughMsgId() {
         return forgottenThroughMsgId;
     }
@@ -88,7 +88,7 @@ final class Subjects {
         missingThroughMsgId = missingThrough;
     }
 
-    /** A message that was there before [see {@link LiveFeed#recovered}]. */
+    /** Adds a stored message during recovery; see {@link LiveFeed#recovered}. */
     void recovered(MessageSlot slot, boolean isSnapshot, boolean isKept, LiveLimits limits, long nowMillis) {
         Subject subject = orNew(slot.topic());
         if (isSnapshot) {
@@ -108,17 +108,17 @@ final class Subjects {
         forgetUnlessMissed(subject);
     }
 
-    /** All that was there before has been told. */
+    /** Completes recovery. */
     void recoveredThrough(long lastMsgId) {
         forget(firstKeptMsgId == Long.MAX_VALUE ? lastMsgId : firstKeptMsgId - 1);
     }
 
     /**
-     * The next guaranteed message.
+     * Adds the next guaranteed message.
      *
      * @param isSnapshot whether it is its subject's snapshot
-     * @param content of the snapshot, if it is in memory
-     * @return its subject; null if it is not known
+     * @param content the snapshot's content, if it is in memory
+     * @return the subject, or null if it is not tracked
      */
     @Nullable
     Subject committed(
@@ -161,7 +161,7 @@ final class Subjects {
         }
     }
 
-    /** A direct retained message is its subject's snapshot. */
+    /** Makes a retained direct message its subject's snapshot. */
     Subject retained(String topic, Content content, LiveLimits limits) {
         Subject subject = orNew(topic);
         snapshots.put(subject, 0, content.takenInMillis(), content.expirationMillis(), content, limits);
@@ -169,7 +169,7 @@ final class Subjects {
         return subject;
     }
 
-    /** A snapshot is gone from the disk. */
+    /** Removes a snapshot that was deleted from the log. */
     void snapshotRemoved(long msgId) {
         Subject subject = snapshots.subjectOf(msgId);
         if (subject != null) {
@@ -182,7 +182,7 @@ final class Subjects {
         forgetUnlessMissed(subject);
     }
 
-    /** What has become too old, or is past limits that were lowered, goes. */
+    /** Evicts snapshots and history that are too old, or that exceed limits that have been lowered. */
     void age(LiveLimits limits, long nowMillis) {
         history.age(limits, nowMillis);
         unread.age(nowMillis);
@@ -212,7 +212,10 @@ final class Subjects {
         forgottenThroughMsgId = Math.max(forgottenThroughMsgId, throughMsgId);
     }
 
-    /** Something was missed, nobody knows what: no history from before is whole, and no numbering stands where it seems to. */
+    /**
+     * Clears all history and marks every subject's position as unknown, after a failure in which any message may have
+     * been missed.
+     */
     void distrust(long throughMsgId) {
         forget(throughMsgId);
         for (Subject subject : new ArrayList<>(byTopic.values())) {
@@ -231,7 +234,10 @@ final class Subjects {
         return slot.deliveryTimeMillis() > Math.max(nowMillis, slot.spooledTimeMillis());
     }
 
-    /** Whether a message takes a number of its subject: it was published guaranteed, on a topic, and not moved. */
+    /**
+     * Returns whether a message has a sequence number on its subject: it is guaranteed, was published on a topic, and
+     * was not moved.
+     */
     static boolean isNumbered(MessageSlot slot) {
         return !slot.direct() && slot.alias() == null && slot.subject().seq() > 0;
     }

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 
-/** What the live loop offers messages to. */
+/** A receiver of messages from the live loop: a {@link LiveStream} or a {@link Tap}. */
 abstract class Subscriber {
     static final int NOWHERE = -1;
 
@@ -30,14 +30,14 @@ abstract class Subscriber {
 
     abstract List<TopicFilter> filters();
 
-    /** Whether it gets a guaranteed message again when the publisher retransmits it. */
+    /** Returns whether the subscriber receives a guaranteed message again when the publisher retransmits it. */
     abstract boolean wantsRetransmissions();
 
     abstract Taken offer(Update update);
 
-    /** Ends it. Returns true if it was alive, in which case it must be signalled. */
+    /** Ends the subscription. Returns true if it was alive, in which case it must be signalled. */
     abstract boolean end(String reason);
 
-    /** Wakes its consumer. Called without any lock. */
+    /** Wakes the consumer. Must be called without holding a lock. */
     abstract void signal();
 }

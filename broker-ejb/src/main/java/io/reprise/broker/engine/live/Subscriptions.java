@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Who gets a live message: by its subject who named it, by a trie who subscribed with wildcards, each once. The loop's alone. */
+/**
+ * Finds the subscribers for a live message, without duplicates. Exact subscriptions are stored on the subject, and
+ * wildcard subscriptions in a trie. Used only by the live loop.
+ */
 final class Subscriptions {
     private final Subjects subjects;
     private final List<@Nullable Subscriber> byId = new ArrayList<>();
@@ -45,7 +48,7 @@ final class Subscriptions {
         }
     }
 
-    /** Does nothing if it is not there. */
+    /** Removes a subscriber. Does nothing if it is not registered. */
     void remove(Subscriber stream) {
         int id = stream.id();
         if (id < 0) {
@@ -76,7 +79,11 @@ final class Subscriptions {
         return result;
     }
 
-    /** The ids of those that get a message on a topic, for {@link #forEach}; its subject if it is known. */
+    /**
+     * Returns the ids of the subscribers that match a topic, for use with {@link #forEach}.
+     *
+     * @param subject the topic's subject, or null if it is not tracked
+     */
     EndpointIds match(String topic, @Nullable Subject subject) {
         EndpointIds exact = subject == null ? EndpointIds.none() : subject.exact;
         EndpointIds others = wildcards.size() == 0 ? EndpointIds.none() : wildcards.included(topic);
@@ -102,7 +109,7 @@ final class Subscriptions {
         });
     }
 
-    /** Whether a filter selects one subject only [spec 1.3]. */
+    /** Returns whether a filter has no wildcards, and so matches only one subject. */
     static boolean isExact(TopicFilter filter) {
         String pattern = filter.pattern();
         return !pattern.contains("*/") && !pattern.endsWith("*") && !pattern.equals(">") && !pattern.endsWith("/>");

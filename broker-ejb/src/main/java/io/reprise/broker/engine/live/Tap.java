@@ -25,7 +25,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Filled by the live loop and emptied by its consumer. Its monitor guards the buffer, and is never held during reads or callbacks. */
+/**
+ * A best-effort live subscriber whose filters can change. The live loop fills its buffer, and its consumer empties it.
+ * Its monitor guards the buffer, and is never held during reads or callbacks.
+ */
 public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryHolder {
     private static final int MAX_MESSAGES = 20_000;
     private static final long MAX_BYTES = 16_000_000;

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Keeps the log whole for a short time behind a message that subscribers have to read from it, whether or not the history holds
- * the message. It remembers one id per second. Used by the loop, except for {@link #fromMsgId}.
+ * Briefly prevents the log from reclaiming messages that subscribers still have to read from it, whether or not the
+ * history holds them. It records one id per second. Used only by the live loop, except for {@link #fromMsgId}.
  */
 final class UnreadContent {
     private static final long KEPT_MILLIS = 15_000;
@@ -28,7 +28,7 @@ final class UnreadContent {
         fromMsgId = marks.isEmpty() ? Long.MAX_VALUE : marks.getFirst().msgId();
     }
 
-    /** Returns the oldest such message, or {@link Long#MAX_VALUE}. */
+    /** Returns the id of the oldest protected message, or {@link Long#MAX_VALUE}. */
     long fromMsgId() {
         return fromMsgId;
     }

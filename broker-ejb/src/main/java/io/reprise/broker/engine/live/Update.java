@@ -3,12 +3,12 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.model.live.SubjectPosition;
 
 /**
- * A live message for all subscribers that it matches. Immutable.
+ * An immutable live message, shared by all matching subscribers.
  *
- * @param order rises with each
- * @param topic its subject
- * @param head the subject's newest guaranteed message with it
- * @param covers the id through which a stream is complete with it
+ * @param order increases with each update
+ * @param topic the subject
+ * @param head the position of the subject's newest guaranteed message, including this one
+ * @param throughMsgId the message id up to which a stream is complete once this update is delivered
  */
 record Update(long order, String topic, Content content, SubjectPosition head, long covers) {
     boolean isGuaranteed() {

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Direct snapshots that are not on disk yet, the newest of each subject; one lot of them is written at a time [spec 3.1, LOG.md L27]. The
- * loop's alone.
+ * The direct snapshots that are not stored yet, at most one per subject. One batch is written at a time [LOG.md L27].
+ * Used only by the live loop.
  */
 final class WriteBehind {
     private Map<Subject, Unwritten> waiting = new LinkedHashMap<>();
@@ -17,7 +17,7 @@ final class WriteBehind {
 
     private record Unwritten(Content content, DirectSnapshot snapshot) {}
 
-    /** A subject's new snapshot, which is in memory. */
+    /** Queues a subject's new snapshot, replacing any that is already queued. */
     void add(Subject subject, Content content, Message message, long afterMsgId) {
         waiting.remove(subject);
         waiting.put(
@@ -32,12 +32,15 @@ final class WriteBehind {
                                 content.expirationMillis())));
     }
 
-    /** A subject has another snapshot, or none. */
+    /** Removes a subject's queued snapshot, because it was replaced or deleted. */
     void forget(Subject subject) {
         waiting.remove(subject);
     }
 
-    /** What is to be written next, without what has expired meanwhile; nothing while something is being written. */
+    /**
+     * Returns the next batch to write, without snapshots that are no longer current. Returns an empty list while a
+     * batch is being written.
+     */
     List<DirectSnapshot> take() {
         if (!beingWritten.isEmpty()) {
             return List.of();
@@ -50,14 +53,14 @@ final class WriteBehind {
         return beingWritten.values().stream().map(Unwritten::snapshot).toList();
     }
 
-    /** What was being written of a subject is on disk; null if nothing was. */
+    /** Returns the subject's content in the batch that is being written, or null. */
     @Nullable
     Content written(Subject subject) {
         Unwritten written = beingWritten.get(subject);
         return written == null ? null : written.content();
     }
 
-    /** What was taken is written, or was not: then what is still its subject's snapshot waits again. */
+    /** Completes the batch. If the write failed, the snapshots that are still current are queued again. */
     void settled(boolean isWritten) {
         if (!isWritten) {
             beingWritten.forEach((subject, unwritten) -> {

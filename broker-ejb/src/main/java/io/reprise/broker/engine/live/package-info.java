@@ -1,4 +1,4 @@
-/** The live side of a VPN: subjects, their snapshots and history, live subscribers, direct messages [spec 1.5, 3]. */
+/** Live delivery: subjects, snapshots, history, live subscribers and direct messages. See docs/snapshots.md. */
 @NullMarked
 package io.reprise.broker.engine.live;
 

@@ -3,15 +3,13 @@ package io.reprise.broker.engine.log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One message on one endpoint, as an acknowledgement names it.
+ * Identifies the message that an acknowledgement refers to.
  *
- * @param endpointId the endpoint
- * @param generation of the endpoint's backlog, by which late ones are known [LOG.md L22]
- * @param msgId the message
- * @param sizeBytes what it counts in the endpoint's quota
+ * @param generation the generation of the endpoint's backlog, which exposes stale acknowledgements [LOG.md L22]
+ * @param sizeBytes the size that counts against the endpoint's quota
  */
 public record AckRef(long endpointId, int generation, long msgId, int sizeBytes) {
-    /** Whether it names the same message of the same backlog; the size names nothing. */
+    /** Compares the endpoint, generation and message id. The size is not part of the identity. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof AckRef that
@@ -25,7 +23,10 @@ public record AckRef(long endpointId, int generation, long msgId, int sizeBytes)
         return Long.hashCode(31 * (31 * endpointId + generation) + msgId);
     }
 
-    /** The replay whose copies a backlog holds, or 0. The first backlog is 1, and each replay adds one for copies and one for new messages. */
+    /**
+     * Returns the number of the replay whose copies a backlog holds, or 0. The first generation is 1. Each replay adds
+     * one generation for its copies and one for new messages.
+     */
     public static int replayOf(int generation) {
         return generation % 2 == 0 ? generation / 2 : 0;
     }

@@ -6,16 +6,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a moved message stands for: it has an id of its own, so that one id is in one place, and the body of the message it was
- * first [LOG.md L13].
+ * Links a moved or copied message to the original. The message has its own id, so that each id has one location, but
+ * shares the original's body [LOG.md L13].
  *
- * @param rootMsgId the id it was published under, whose entry has the body
- * @param dead whether it lies on a dead message queue; false once it was retried, even to another such queue
- * @param home the id of the endpoint it died on, to which a retry brings it
- * @param homeName that endpoint's name then, for people
- * @param first its first death, kept through later ones [spec 4.3]; null if it never died: a copy from the replay log
- * @param failure what its consumer last threw, while it is dead; null if unknown
- * @param earlierHomes ids of the endpoints that it was dead-lettered from before {@code home}, the original source first
+ * @param rootMsgId the id under which the message was published; that entry holds the body
+ * @param dead whether the message is dead-lettered; false after a retry, even to another dead message queue
+ * @param sourceId the endpoint that it was dead-lettered from, to which a retry returns it
+ * @param sourceName that endpoint's name at the time, for display
+ * @param firstDeath the first dead-lettering, which later ones do not overwrite; null for a copy from the replay log
+ * @param failure the consumer's last exception, while the message is dead-lettered; null if unknown
+ * @param earlierSourceIds the endpoints that it was dead-lettered from before {@code sourceId}, the original source
+ *     first
  */
 public record Alias(
         long rootMsgId,
@@ -40,12 +41,15 @@ public record Alias(
         this(rootMsgId, dead, home, homeName, first, failure, List.of());
     }
 
-    /** Whether {@code home} is itself a dead message queue of this message. Earlier releases did not store the endpoints before it. */
+    /**
+     * Returns whether the source endpoint is itself a dead message queue of this message. Earlier releases did not
+     * store the endpoints before it.
+     */
     public boolean hasEarlierHome() {
         return first != null && (!earlierHomes.isEmpty() || !homeName.equals(first.endpointName()));
     }
 
-    /** What the message tells of its death; null once it is back on its original source. */
+    /** Returns the dead-letter details that consumers see, or null once the message is back on its original source. */
     public @Nullable DeadLetter deadLetter() {
         return first != null && (dead || hasEarlierHome())
                 ? new DeadLetter(first.reason(), first.endpointName(), first.timeMillis(), first.deliveries())

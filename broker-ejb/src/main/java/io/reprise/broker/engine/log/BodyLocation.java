@@ -3,14 +3,14 @@ package io.reprise.broker.engine.log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a message's stored bytes lie, with their CRC-32C [LOG.md L4, L11].
+ * The location and checksum of a message's stored bytes [LOG.md L4, L11].
  *
- * @param upload the upload that holds them; null if they lie in the entry's own body
- * @param offset of the first byte there
- * @param length in bytes; 0 with no upload for a message whose body nobody needs
- * @param crc32c checksum of the bytes
+ * @param upload the upload that holds them; null if they are in the entry's own body
+ * @param offset the position of the first byte
+ * @param length in bytes; 0, with no upload, if the body is not stored
+ * @param crc32c the CRC-32C of the bytes
  */
 public record BodyLocation(@Nullable UploadRef upload, int offset, int length, int crc32c) {
-    /** A message that no endpoint and no log wants: its body is not kept. */
+    /** The location of a body that is not stored, because no endpoint or replay log needs it. */
     public static final BodyLocation NOWHERE = new BodyLocation(null, 0, 0, 0);
 }

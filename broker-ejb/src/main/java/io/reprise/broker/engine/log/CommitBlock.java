@@ -1,18 +1,18 @@
 package io.reprise.broker.engine.log;
 
-/** Entries in a row of which the index of the log is kept together: a checkpoint goes back to the first of the last ones. */
+/** Groups consecutive entries into blocks, the unit in which the index of the log is kept and checkpointed. */
 public final class CommitBlock {
-    /** A power of two: a block begins at a multiple of it. */
+    /** The number of entries per block. It is a power of two, and each block starts at a multiple of it. */
     public static final int ENTRIES = 512;
 
     private CommitBlock() {}
 
-    /** The first of those with {@code commitNo}. */
+    /** Returns the first commit number of the block that contains {@code commitNo}. */
     public static long firstWith(long commitNo) {
         return commitNo & -ENTRIES;
     }
 
-    /** The last of those with {@code commitNo}. */
+    /** Returns the last commit number of the block that contains {@code commitNo}. */
     public static long lastWith(long commitNo) {
         return firstWith(commitNo) + ENTRIES - 1;
     }

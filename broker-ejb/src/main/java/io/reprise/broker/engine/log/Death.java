@@ -3,10 +3,10 @@ package io.reprise.broker.engine.log;
 import io.reprise.broker.model.delivery.DeathReason;
 
 /**
- * Why and where a message died.
+ * Records why and where a message was dead-lettered.
  *
- * @param endpointName the endpoint it was on
- * @param timeMillis when, milliseconds of the epoch
- * @param deliveries how often it had been delivered there
+ * @param endpointName the source endpoint
+ * @param timeMillis in epoch milliseconds
+ * @param deliveries the number of deliveries from that endpoint
  */
 public record Death(DeathReason reason, String endpointName, long timeMillis, int deliveries) {}

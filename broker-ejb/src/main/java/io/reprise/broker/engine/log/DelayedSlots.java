@@ -6,8 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How the log stores a topic message that waits for its delivery time. It has no position on its subject yet, and lies in a lane of its
- * own beside the snapshots. When it is due, one entry removes it and publishes a copy on the subject.
+ * Defines how the log stores a topic message that waits for its delivery time. It has no position on its subject yet,
+ * and is kept in a separate lane of the snapshots' backlog. When it is due, one entry removes it and publishes a copy
+ * on the subject.
  */
 public final class DelayedSlots {
     /** Snapshots use the lane of the default priority. */
@@ -19,7 +20,7 @@ public final class DelayedSlots {
     /** The removal of a message that has expired or is damaged. */
     public static final Removal DROPPED = Removal.REJECTED;
 
-    /** The id under which the state keeps snapshots. */
+    /** The id of the pseudo endpoint that holds snapshots. */
     private static final long SNAPSHOTS = 0;
 
     private static final Placement DELAYED = new Placement(SNAPSHOTS, LANE, 0);

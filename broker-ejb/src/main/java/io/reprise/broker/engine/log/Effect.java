@@ -7,68 +7,84 @@ import io.reprise.broker.model.session.SessionChange;
 import java.util.List;
 
 /**
- * What an entry changes beside the messages it brings: outcomes with absolute values, never commands [LOG.md L12]. Applying
- * one whose endpoint or message no longer exists does nothing. The tags of the stored form are in {@link EntryCodec}.
+ * A state change that a log entry records in addition to its messages. Effects are outcomes with absolute values, never
+ * commands [LOG.md L12]. An effect on an endpoint or message that no longer exists is ignored. {@link EntryCodec}
+ * defines the stored tags.
  */
 public sealed interface Effect {
 
-    /** A new owner began here [LOG.md L7]. */
+    /** A new ownership epoch starts with this entry [LOG.md L7]. */
     record Opened(long epoch) implements Effect {}
 
     /**
-     * Messages left an endpoint's backlog.
+     * Messages were removed from an endpoint's backlog.
      *
-     * @param msgIds rising
-     * @param sizeBytes their sum in the endpoint's quota
+     * @param msgIds in ascending order
+     * @param sizeBytes their total size in the endpoint's quota
      */
     record Removed(long endpointId, int generation, Removal reason, long[] msgIds, long sizeBytes) implements Effect {}
 
     /**
-     * Delivery attempts were counted: so many were there before the next [spec 4.3]. What was presented is no longer.
+     * Sets the number of delivery attempts that a message has had, and clears its presented mark.
      *
-     * @param delayedUntilMillis when it may be delivered again, milliseconds of the epoch; 0 = at once
+     * @param delayedUntilMillis the earliest time of redelivery, in epoch milliseconds; 0 means immediately
      */
     record Counted(long endpointId, int generation, long msgId, int attempts, long delayedUntilMillis)
             implements Effect {
-        /** To be delivered again at once. */
+        /** Creates an effect without a redelivery delay. */
         public Counted(long endpointId, int generation, long msgId, int attempts) {
             this(endpointId, generation, msgId, attempts, 0);
         }
     }
 
     /**
-     * A delivery is being made, or was taken back unseen: if the broker dies before it is settled, it counts [LOG.md L24].
+     * Marks a delivery as in progress, or clears the mark. A marked delivery counts as an attempt if the broker crashes
+     * before it is settled [LOG.md L24].
      *
-     * @param attempt its number, from 1; 0 if nobody has seen it after all
+     * @param attempt the attempt number, starting at 1; 0 if the message was returned without reaching the application
      */
     record Presented(long endpointId, int generation, long msgId, int attempt) implements Effect {}
 
-    /** Messages of a priority may be presented up to this id without a word; those above it surely were not [LOG.md L24]. */
+    /**
+     * Messages of this priority up to this id may be presented without a log entry. Those with higher ids have
+     * certainly not been presented [LOG.md L24].
+     */
     record Horizon(long endpointId, int priority, long msgId) implements Effect {}
 
-    /** Every delivery was settled before the broker stopped: what the horizons reserved was not used. */
+    /**
+     * Every delivery was settled before the broker stopped, so no message below a horizon has an unrecorded delivery.
+     */
     record Quiesced() implements Effect {}
 
-    /** A message was open on a remote connection that ended abruptly. The number of strikes is absolute. */
+    /**
+     * Marks a message as a suspect, because it was in flight on a remote connection that ended abruptly. {@code
+     * strikes} is the total number of such incidents.
+     */
     record Doubted(long endpointId, int generation, long msgId, int strikes) implements Effect {}
 
-    /** A message waits until then, milliseconds of the epoch; 0 = no longer. Its attempts stay. */
+    /**
+     * Delays a message until a time in epoch milliseconds, or ends the delay if that is 0. The attempt count is
+     * unchanged.
+     */
     record Delayed(long endpointId, int generation, long msgId, long untilMillis) implements Effect {}
 
     /**
-     * A publisher's message of this sequence was accepted [spec 1.2].
+     * A publisher's sequence number was accepted, and is recorded for duplicate detection.
      *
-     * @param publisherId its {@link PublisherName}
+     * @param publisherId the {@link PublisherName}
      */
     record PublisherAccepted(String publisherId, long sequence) implements Effect {}
 
     /** The sequences of a publisher are discarded, so each of them would be accepted again. */
     record PublisherForgotten(String publisherId) implements Effect {}
 
-    /** A branch is prepared: its acknowledgements wait, its messages lie in this entry and have room reserved [LOG.md L26]. */
+    /**
+     * An XA branch was prepared. Its acknowledgements are pending, and its messages are stored in this entry with quota
+     * reserved [LOG.md L26].
+     */
     record BranchPrepared(BranchId branch, PreparedWork work) implements Effect {}
 
-    /** A branch is decided and forgotten; what it did stands in this same entry. */
+    /** An XA branch was committed or rolled back, and is removed. Its results are in the same entry. */
     record BranchDecided(BranchId branch, boolean committed) implements Effect {}
 
     /** An administrator made the preceding decision. The heuristic outcome is kept until {@link BranchForgotten}. */
@@ -82,35 +98,35 @@ public sealed interface Effect {
     /** A log repair corrected the byte count of a backlog by this signed amount. */
     record Recounted(long endpointId, int generation, long addedBytes) implements Effect {}
 
-    /** An endpoint exists from here on. */
+    /** An endpoint was created. */
     record EndpointCreated(long endpointId) implements Effect {}
 
-    /** An endpoint and all it held are gone. */
+    /** An endpoint was deleted, with all its messages. */
     record EndpointDeleted(long endpointId) implements Effect {}
 
     /**
-     * All messages of the replay log up to an id have left it [LOG.md L17]. The totals are of all that have ever left it, this
-     * included: so what is left of an entry that is trimmed in part is known without its directory.
+     * The replay log was trimmed up to an id [LOG.md L17]. The totals are cumulative and include this trim, so the
+     * remainder of a partly trimmed entry is known without reading its head.
      *
      * @param throughMsgId the new low-water mark
-     * @param trimmedCount running total of messages trimmed
-     * @param trimmedBytes running total of their bytes
+     * @param trimmedCount the running total of trimmed messages
+     * @param trimmedBytes the running total of their bytes
      */
     record Trimmed(long throughMsgId, long trimmedCount, long trimmedBytes) implements Effect {}
 
     /**
-     * A replay of an endpoint began [spec 2.4, LOG.md L21-L23]: what was on it is set aside, what is published to it from here on is
-     * held back. One that was running has ended before.
+     * A replay started on an endpoint [LOG.md L21-L23]. The existing backlog is set aside, and new messages are held
+     * back. Any previous replay has already ended.
      *
-     * @param generation the number of the backlog for its copies, never used before
-     * @param heldBack that of the backlog for what is held back
+     * @param generation the new backlog generation for the replayed copies
+     * @param heldBack the backlog generation for the held-back messages
      * @param heldFromMsgId the first id that is held back
-     * @param emptied backlogs of the endpoint that hold nothing and are not kept
-     * @param replayId names a client's request, which is spent now; empty for an administrator's
-     * @param fromMsgId it begins after this message of the log
-     * @param throughMsgId it ends with this one
-     * @param ratePerSecond copies put on the endpoint in a second at most; 0 = no limit
-     * @param filters the endpoint's subscriptions as they are now
+     * @param emptied the generations of the endpoint's empty backlogs, which are dropped
+     * @param replayId the id of a client's request, which cannot be used again; empty for an administrator's request
+     * @param fromMsgId the start of the range, exclusive
+     * @param throughMsgId the end of the range, inclusive
+     * @param ratePerSecond the maximum number of copies added per second; 0 means unlimited
+     * @param filters the endpoint's subscriptions at the start
      */
     record ReplayStarted(
             long endpointId,
@@ -127,12 +143,12 @@ public sealed interface Effect {
             implements Effect {}
 
     /**
-     * A replay has looked at the log up to {@code cursorMsgId} and put copies on its endpoint [LOG.md L23].
+     * A replay scanned the log up to {@code cursorMsgId}, and added copies to its endpoint [LOG.md L23].
      *
-     * @param msgIds rising
-     * @param lanes of each
-     * @param expirationMillis when each expires there, milliseconds of the epoch; 0 = never
-     * @param sizeBytes their sum in the endpoint's quota
+     * @param msgIds in ascending order
+     * @param lanes the lane of each copy
+     * @param expirationMillis the expiration time of each copy, in epoch milliseconds; 0 means never
+     * @param sizeBytes their total size in the endpoint's quota
      */
     record Fed(
             long endpointId,
@@ -149,44 +165,48 @@ public sealed interface Effect {
     record ReplaySkipped(long endpointId, int generation, long firstMsgId, long lastMsgId, long messages)
             implements Effect {}
 
-    /** A replay's range is done: what was held back is the endpoint's backlog, behind what is still there of the copies [LOG.md L21]. */
+    /**
+     * A replay reached the end of its range. The held-back messages become the endpoint's backlog, after the remaining
+     * copies [LOG.md L21].
+     */
     record ReplayJoined(long endpointId, int generation) implements Effect {}
 
     /**
-     * A replay is complete, or came to nothing: then its copies are gone, and what was set aside and held back is the backlog.
+     * A replay completed, failed or was cancelled. Unless it completed, its copies are dropped, and the set-aside and
+     * held-back messages become the backlog.
      *
-     * @param failure {@code NONE} if it is complete
+     * @param failure {@code NONE} if it completed
      */
     record ReplayEnded(long endpointId, int generation, ReplayFailure failure, long timeMillis) implements Effect {}
 
-    /** Why messages leave a backlog. The ordinals are stored. */
+    /** The reason for removing messages from a backlog. The ordinals are stored, so do not reorder the constants. */
     enum Removal {
-        /** Acknowledged. */
+        /** A consumer acknowledged it. */
         ACKNOWLEDGED,
         /** Its time to live ended. */
         EXPIRED,
-        /** A newer message of a last-value queue took its place. */
+        /** A newer message replaced it on a last-value queue. */
         REPLACED,
-        /** An administrator's purge. */
+        /** An administrator deleted it. */
         PURGED,
-        /** It was delivered as often as it may be. */
+        /** It reached the delivery limit. */
         REDELIVERY_LIMIT,
-        /** It was the oldest where there was no room. */
+        /** It was the oldest message on a full endpoint. */
         OVERFLOW,
-        /** An administrator sent it back from a dead message queue to where it died. */
+        /** An administrator retried it from a dead message queue to its source endpoint. */
         RETRIED,
         /** Its consumer rejected it. */
         REJECTED
     }
 
     /**
-     * What a prepared branch will do.
+     * The work that a prepared XA branch performs on commit.
      *
-     * @param acknowledgements deliveries it acknowledges
-     * @param messages messages it publishes, with their placements as admitted; ids are given at commit, so those here count
-     *     from 0
-     * @param publishers publisher sequences to mark as accepted
-     * @param batch whether it acknowledges a batch, whose rollback counts no attempt
+     * @param acknowledgements the deliveries to acknowledge
+     * @param messages the messages to publish, with their admitted placements. Real ids are assigned at commit, so
+     *     these are numbered from 0
+     * @param publishers the publisher sequences to mark as accepted
+     * @param batch whether it acknowledges a batch, whose rollback does not count as a delivery attempt
      */
     record PreparedWork(
             List<AckRef> acknowledgements,

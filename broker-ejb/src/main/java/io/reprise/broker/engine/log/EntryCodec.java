@@ -33,8 +33,9 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * The stored form of an entry's head: a format version, the content, and its CRC-32C in the last four bytes [LOG.md L11, L12].
- * An effect of an unknown tag is one of a newer broker and refused: skipping it would fold a wrong state. Pure.
+ * Encodes and decodes an entry's head: a format version, the content, and a CRC-32C in the last four bytes [LOG.md L11,
+ * L12]. An unknown effect tag comes from a newer broker and is rejected, because skipping it would produce a wrong
+ * state. Stateless.
  */
 public final class EntryCodec {
     private static final int VERSION = 1;
@@ -52,7 +53,7 @@ public final class EntryCodec {
     private static final int PRESENTED = 9;
     private static final int HORIZON = 10;
     private static final int TRIMMED = 13;
-    // Kept for what comes: 11, 16 retained (L27).
+    // Tags 11 and 16 are unused. They were reserved for retained messages [LOG.md L27].
     private static final int REPLAY_STARTED = 12;
     private static final int REPLAY_ENDED = 14;
     private static final int FED = 15;
@@ -72,17 +73,19 @@ public final class EntryCodec {
 
     private EntryCodec() {}
 
-    /** The head of a takeover's opening entry [LOG.md L7]: it brings no totals, so what was counted before stands. */
+    /**
+     * Returns the head of a takeover's opening entry [LOG.md L7]. Its totals are zero, which leaves the previous totals
+     * in effect.
+     */
     public static byte[] openingHead(long epoch) {
         return encode(new EntryHead(0, 0, 0, 0, List.of(), List.of(new Opened(epoch))));
     }
 
-    /** The head of an entry that closes a slot and changes nothing [LOG.md L2]. */
+    /** Returns the head of an empty entry, which only occupies a commit number [LOG.md L2]. */
     public static byte[] emptyHead() {
         return encode(new EntryHead(0, 0, 0, 0, List.of(), List.of()));
     }
 
-    /** The bytes of a head. */
     public static byte[] encode(EntryHead head) {
         WireWriter out = new WireWriter(128 + head.messages().size() * 64);
         out.writeByte(VERSION);
@@ -96,9 +99,9 @@ public final class EntryCodec {
     }
 
     /**
-     * Reads a head.
+     * Decodes a head.
      *
-     * @throws MalformedWireException if the bytes are damaged, or of a newer format
+     * @throws MalformedWireException if the bytes are corrupt or in a newer format
      */
     public static EntryHead decode(byte[] encoded) {
         int length = encoded.length - CHECKSUM_BYTES;
@@ -130,14 +133,14 @@ public final class EntryCodec {
         return length > 0 && new WireReader(encoded, length, CHECKSUM_BYTES).readInt() == crc32c(encoded, 0, length);
     }
 
-    /** The CRC-32C of a range. */
+    /** Returns the CRC-32C of a byte range. */
     public static int crc32c(byte[] bytes, int offset, int length) {
         CRC32C crc = new CRC32C();
         crc.update(bytes, offset, length);
         return (int) crc.getValue();
     }
 
-    /** The bytes of a prepared branch's work, as its checkpoint row keeps it. */
+    /** Encodes a prepared branch's work for its checkpoint row. */
     public static byte[] encodeWork(PreparedWork work) {
         WireWriter out = new WireWriter(256);
         writeWork(out, work);
@@ -145,9 +148,9 @@ public final class EntryCodec {
     }
 
     /**
-     * Reads what {@link #encodeWork} wrote.
+     * Decodes the output of {@link #encodeWork}.
      *
-     * @throws MalformedWireException if the bytes can't be that
+     * @throws MalformedWireException if the bytes are malformed
      */
     public static PreparedWork decodeWork(byte[] encoded) {
         WireReader in = new WireReader(encoded);

@@ -3,16 +3,16 @@ package io.reprise.broker.engine.log;
 import java.util.List;
 
 /**
- * The decoded head of a log entry: what {@code apply} folds.
+ * The decoded metadata column of a log entry, which {@code VpnState.apply} applies.
  *
- * The four totals are folded by maximum: an entry that knows none of them gives 0.
+ * <p>The state keeps the maximum of each of the four totals, so an entry that does not know them stores 0.
  *
- * @param lastMsgId the last id given up to and including this entry
- * @param lastTimeMillis the latest spooled time so far, milliseconds
- * @param loggedCount running total of messages logged, for trimming by subtraction [LOG.md L11]
- * @param loggedBytes running total of their bytes
- * @param messages the directory, ids rising without a gap (but for compacted entries, which list survivors only)
- * @param effects what else changes, in order, after the messages were placed
+ * @param lastMsgId the highest message id assigned up to and including this entry
+ * @param lastTimeMillis the latest spooled time so far, in epoch milliseconds
+ * @param loggedCount the running total of messages in the replay log, so that trimming can subtract totals [LOG.md L11]
+ * @param loggedBytes the running total of their bytes
+ * @param messages the entry's messages, with consecutive ids; a compacted entry lists only those that remain
+ * @param effects the other changes, applied in order after the messages have been placed
  */
 public record EntryHead(
         long lastMsgId,
@@ -21,7 +21,7 @@ public record EntryHead(
         long loggedBytes,
         List<MessageSlot> messages,
         List<Effect> effects) {
-    /** The same totals with other content. */
+    /** Returns a head with the same totals and different content. */
     public EntryHead with(List<MessageSlot> otherMessages, List<Effect> otherEffects) {
         return new EntryHead(lastMsgId, lastTimeMillis, loggedCount, loggedBytes, otherMessages, otherEffects);
     }

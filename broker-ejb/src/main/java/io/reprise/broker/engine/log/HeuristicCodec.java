@@ -5,7 +5,7 @@ import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 
-/** The stored form of a heuristic outcome, in log entries and checkpoint rows. */
+/** Encodes and decodes a heuristic outcome, for log entries and checkpoint rows. */
 public final class HeuristicCodec {
 
     private HeuristicCodec() {}
@@ -20,7 +20,7 @@ public final class HeuristicCodec {
                 .toByteArray();
     }
 
-    /** Reads what {@link #encode} wrote, or throws a {@code MalformedWireException}. */
+    /** Decodes the output of {@link #encode}, or throws a {@code MalformedWireException}. */
     public static TransactionView decode(byte[] encoded) {
         WireReader in = new WireReader(encoded);
         TransactionView outcome = new TransactionView(

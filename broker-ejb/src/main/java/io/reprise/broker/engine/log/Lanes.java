@@ -1,13 +1,18 @@
 package io.reprise.broker.engine.log;
 
 /**
- * How a lane number is made up [LOG.md L14]: bits 0–3 the priority by which it is served (4 where priorities are not
- * respected), bits 4–9 the coarse expiry bucket (0 = never expires, else 1 + log2 of the time to live in seconds). Bits 10–13
- * are kept for the lane's role: 0 = backlog; held-back and set-aside lanes come with replay. Bits 14–23 are the partition; a
- * message that leaves a partitioned queue for another endpoint keeps it there, for its way back.
+ * Encodes lane numbers [LOG.md L14].
+ * <ul>
+ *   <li>Bits 0–3 are the delivery priority, which is 4 if the endpoint ignores priorities.
+ *   <li>Bits 4–9 are the expiry bucket: 0 if the message never expires, otherwise 1 + log2 of its time to live in
+ *       seconds.
+ *   <li>Bits 10–13 are reserved, and always 0.
+ *   <li>Bits 14–23 are the partition. A message that moves from a partitioned queue to another endpoint keeps them, so
+ *       that a retry can restore the partition.
+ * </ul>
  */
 public final class Lanes {
-    /** How many priorities there are. */
+    /** The number of priority levels. */
     public static final int PRIORITIES = 10;
 
     private static final int PRIORITY_MASK = 0xF;
@@ -18,16 +23,16 @@ public final class Lanes {
     private Lanes() {}
 
     /**
-     * The lane of a message in an endpoint's backlog.
+     * Returns the lane of a message in an endpoint's backlog.
      *
      * @param priority 0–9
-     * @param timeToLiveMillis what it has to live from now, 0 = for ever
+     * @param timeToLiveMillis the remaining time to live; 0 means unlimited
      */
     public static int backlog(int priority, long timeToLiveMillis) {
         return priority | bucket(timeToLiveMillis) << BUCKET_SHIFT;
     }
 
-    /** The lane of the same partition. */
+    /** Returns the lane with its partition replaced. */
     public static int ofPartition(int lane, int partition) {
         return lane & (1 << PARTITION_SHIFT) - 1 | partition << PARTITION_SHIFT;
     }
@@ -40,7 +45,7 @@ public final class Lanes {
         return lane & PRIORITY_MASK;
     }
 
-    /** Whether messages of the lane expire at all. */
+    /** Returns whether the lane's messages have a time to live. */
     public static boolean expires(int lane) {
         return (lane >> BUCKET_SHIFT & BUCKET_MASK) != 0;
     }

@@ -6,24 +6,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One message in an entry's directory: all that routing, filtering, expiry and recovery need without its body [LOG.md L11].
+ * The metadata of one message in an entry's head. It holds everything that routing, filtering, expiry and recovery
+ * need, so that they do not read the body [LOG.md L11].
  *
- * @param msgId its id
- * @param topic where it was published to
- * @param sizeBytes what quotas count
+ * @param topic the topic that it was published to
+ * @param sizeBytes the size that counts against quotas
  * @param priority 0–9, as published
- * @param persistent whether it was published persistent (else non-persistent)
+ * @param persistent false if it was published as non-persistent
  * @param logged whether the replay log holds it
- * @param spooledTimeMillis when the broker took it in
- * @param senderExpirationMillis when its publisher lets it expire, milliseconds of the epoch; 0 = never
- * @param subject its place on its subject [spec 3]; of a direct one that of the newest guaranteed one before it; {@code NONE} of what
- *     was sent to a queue
- * @param placements which endpoints got it
- * @param body where its bytes are
- * @param dmqEligible false if its publisher said that it is not to be kept when it dies [spec 4.3]
- * @param deliveryTimeMillis when its publisher lets it be delivered, milliseconds of the epoch; 0 = at once
- * @param direct whether it was published direct: promoted, or stored as its subject's snapshot
- * @param alias what it stands for, if it was moved to or from a dead message queue [LOG.md L13]; its body is the other's
+ * @param spooledTimeMillis when the broker accepted it
+ * @param senderExpirationMillis the expiration time set by the publisher, in epoch milliseconds; 0 means never
+ * @param subject its position on its subject. A direct message has the position of the last guaranteed message before
+ *     it, and a message sent to a queue has {@code NONE}
+ * @param placements the endpoints that received it
+ * @param body the location of its bytes
+ * @param dmqEligible false if the publisher asked for it not to be dead-lettered
+ * @param deliveryTimeMillis the earliest delivery time set by the publisher, in epoch milliseconds; 0 means immediately
+ * @param direct whether it is a direct message that was promoted or stored as a snapshot
+ * @param alias the link to the original, whose body it shares, if the message was moved or copied [LOG.md L13]
  */
 public record MessageSlot(
         long msgId,
@@ -42,22 +42,22 @@ public record MessageSlot(
         boolean direct,
         @Nullable Alias alias) {
 
-    /** The same message elsewhere, as compaction moves it [LOG.md L16]. */
+    /** Returns a copy with a new body location, for compaction [LOG.md L16]. */
     public MessageSlot withBody(BodyLocation moved) {
         return with(msgId, subject, placements, moved);
     }
 
-    /** The same message on fewer endpoints. */
+    /** Returns a copy with only the remaining placements. */
     public MessageSlot withPlacements(List<Placement> remaining) {
         return with(msgId, subject, remaining, body);
     }
 
-    /** The same message with the id that an entry gives it. */
+    /** Returns a copy with the id that its entry assigns. */
     public MessageSlot accepted(long id) {
         return with(id, subject, placements, body);
     }
 
-    /** The same message at a place on its subject. */
+    /** Returns a copy with a position on its subject. */
     public MessageSlot onSubject(SubjectPosition position) {
         return with(msgId, position, placements, body);
     }
@@ -83,9 +83,9 @@ public record MessageSlot(
     }
 
     /**
-     * The same message moved to another endpoint: in no log, and without a body of its own.
+     * Returns a copy for a move to another endpoint. It is not in the replay log, and has no body of its own.
      *
-     * @param senderExpiration when its publisher lets it expire there, milliseconds of the epoch; 0 = never
+     * @param senderExpiration the publisher's expiration time on the target, in epoch milliseconds; 0 means never
      */
     public MessageSlot moved(Placement target, long senderExpiration, Alias as) {
         return new MessageSlot(
@@ -106,22 +106,21 @@ public record MessageSlot(
                 as);
     }
 
-    /** How long its publisher lets it live, milliseconds; 0 = for ever. */
+    /** Returns the time to live set by the publisher, in milliseconds; 0 means unlimited. */
     public long ttlMillis() {
         return senderExpirationMillis == 0 ? 0 : Math.max(1, senderExpirationMillis - spooledTimeMillis);
     }
 
-    /** The id under which its body lies. */
+    /** Returns the id under which the body is stored. */
     public long rootMsgId() {
         return alias == null ? msgId : alias.rootMsgId();
     }
 
-    /** What it tells of its death; null if it is on no dead message queue. */
+    /** Returns the dead-letter details, or null if the message is not a dead letter. */
     public @Nullable DeadLetter deadLetter() {
         return alias == null ? null : alias.deadLetter();
     }
 
-    /** Whether it was placed there. */
     public boolean isPlacedOn(long endpointId) {
         for (Placement placement : placements) {
             if (placement.endpointId() == endpointId) {
@@ -131,7 +130,7 @@ public record MessageSlot(
         return false;
     }
 
-    /** When it expires on an endpoint, milliseconds of the epoch; 0 = never. */
+    /** Returns the expiration time on an endpoint, in epoch milliseconds; 0 means never. */
     public long expirationMillis(long endpointId) {
         for (Placement placement : placements) {
             if (placement.endpointId() == endpointId) {

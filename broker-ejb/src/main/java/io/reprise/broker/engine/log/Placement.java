@@ -1,10 +1,10 @@
 package io.reprise.broker.engine.log;
 
 /**
- * One endpoint's copy of a message, as decided at acceptance [LOG.md L12].
+ * Places a message on one endpoint, as decided when the message was accepted [LOG.md L12].
  *
- * @param endpointId the endpoint's surrogate id, never reused
- * @param lane where in its backlog [LOG.md L14]: see {@link Lanes}
- * @param expirationMillis when it expires there, milliseconds of the epoch; 0 = never
+ * @param endpointId the endpoint's surrogate id, which is never reused
+ * @param lane the lane of its backlog [LOG.md L14]; see {@link Lanes}
+ * @param expirationMillis the expiration time on this endpoint, in epoch milliseconds; 0 means never
  */
 public record Placement(long endpointId, int lane, long expirationMillis) {}

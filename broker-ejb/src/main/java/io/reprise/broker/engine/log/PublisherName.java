@@ -3,14 +3,14 @@ package io.reprise.broker.engine.log;
 import io.reprise.broker.model.access.ClientIdentity;
 
 /**
- * What the log calls a publisher. The ids that publishers give themselves are their user's own: another's messages under the same id are
- * another publisher's, so that nobody can have them taken for sent again (docs/adr/0021).
+ * Builds the names under which the log tracks publishers for duplicate detection. Publisher ids are scoped by user, so
+ * that one user cannot cause another's messages to be dropped as duplicates (ADR 21).
  */
 public final class PublisherName {
-    /** Begins the names that are not a plain id. */
+    /** The prefix of every name that is not a plain publisher id. */
     private static final String OF_A_USER = "\0";
 
-    /** No user's name begins like this, because its second character is a digit. */
+    /** Cannot collide with a user-scoped name, whose second character is a digit. */
     private static final String OF_A_CHANNEL = OF_A_USER + "x";
 
     private PublisherName() {}
@@ -25,10 +25,11 @@ public final class PublisherName {
     }
 
     /**
-     * The name; different for different users or ids. For user {@code default} it is the id, as the log had it when ids were nobody's.
+     * Returns a name that is unique for the user and publisher id. For the user {@code default} it is the plain id,
+     * which matches logs written before ids were scoped.
      *
-     * @param username whose message it is, at most 189 characters
-     * @param publisherId as in its stamp, at most 100 characters
+     * @param username the publishing user, at most 189 characters
+     * @param publisherId the id that the publisher chose, at most 100 characters
      * @return at most 300 characters
      */
     public static String of(String username, String publisherId) {

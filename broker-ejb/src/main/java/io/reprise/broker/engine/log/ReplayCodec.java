@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The stored form of a replay's effects, after their tags. Pure. */
+/** Encodes and decodes the replay effects, without their tags. Stateless. */
 final class ReplayCodec {
     private static final int SAME_LANE = 1;
     private static final int EXPIRING = 1 << 1;

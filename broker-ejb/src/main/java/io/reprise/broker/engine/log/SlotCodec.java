@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The stored form of a directory of messages. Pure. */
+/** Encodes and decodes the message slots of an entry's head. Stateless. */
 final class SlotCodec {
     private static final int PERSISTENT = 1;
     private static final int LOGGED = 1 << 1;
@@ -23,7 +23,7 @@ final class SlotCodec {
     private static final int KNOWN =
             PERSISTENT | LOGGED | UPLOADED | NOT_ELIGIBLE | ALIAS | DELIVERY_TIME | EPOCH | DIRECT;
 
-    /** What a moved message is. */
+    /** The kinds of alias. */
     private static final int RETRIED = 0;
 
     private static final int DEAD = 1;
@@ -194,7 +194,10 @@ final class SlotCodec {
         return new BodyLocation(upload, in.readVarInt(), in.readVarInt(), in.readInt());
     }
 
-    /** 0 stays 0 = never; else one more than the distance, signed, so that no moment is taken for never. */
+    /**
+     * Writes a time relative to a base. 0 means never; any other time is the zigzag-encoded difference plus one, so
+     * that it cannot be 0.
+     */
     private static void writeMoment(WireWriter out, long momentMillis, long baseMillis) {
         if (momentMillis == 0) {
             out.writeVarLong(0);

@@ -1,9 +1,9 @@
 package io.reprise.broker.engine.log;
 
 /**
- * Names content stored beforehand as chunk rows.
+ * Refers to a large body that was uploaded as chunk rows before its entry was written.
  *
- * @param epoch the ownership that uploaded it
+ * @param epoch the ownership epoch of the upload
  * @param upload its number within the epoch
  */
 public record UploadRef(long epoch, long upload) {}

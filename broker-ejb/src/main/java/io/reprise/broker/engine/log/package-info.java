@@ -1,4 +1,4 @@
-/** The log's entries: what they hold and how they are written as bytes. */
+/** The content and binary format of log entries. */
 @NullMarked
 package io.reprise.broker.engine.log;
 

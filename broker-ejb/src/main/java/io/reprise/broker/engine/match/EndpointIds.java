@@ -3,20 +3,26 @@ package io.reprise.broker.engine.match;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 
-/** A set of endpoint ids in ascending order. Immutable; changes give another set, or the same one if nothing changed. */
+/**
+ * An immutable set of endpoint ids in ascending order. A change returns a new set, or the same instance if nothing
+ * changed.
+ */
 public sealed interface EndpointIds permits FewIds, ManyIds {
-    /** No ids. (A constant here would make this interface and its implementation wait for each other's initialisation.) */
+    /**
+     * Returns the empty set. This is not a constant, because the interface and its implementation could then deadlock
+     * during class initialisation.
+     */
     static EndpointIds none() {
         return FewIds.NONE;
     }
 
-    /** The set of these ids, in any order, repeated or not. */
+    /** Returns the set of these ids, which may be unsorted and contain duplicates. */
     static EndpointIds of(long... ids) {
         long[] sorted = ids.clone();
         return ofDistinct(sorted, FewIds.sortDistinct(sorted, sorted.length));
     }
 
-    /** The first {@code size} of these ids, which ascend strictly. */
+    /** Returns the set of the first {@code size} ids, which must be strictly ascending. */
     static EndpointIds ofDistinct(long[] ascending, int size) {
         return size == 0
                 ? FewIds.NONE
@@ -25,7 +31,7 @@ public sealed interface EndpointIds permits FewIds, ManyIds {
 
     int size();
 
-    /** The id at a place, 0 to before {@link #size()}. */
+    /** Returns the id at an index, from 0 to {@code size() - 1}. */
     long get(int index);
 
     boolean contains(long endpointId);
@@ -34,7 +40,7 @@ public sealed interface EndpointIds permits FewIds, ManyIds {
 
     EndpointIds without(long endpointId);
 
-    /** Copies all ids to {@code target} from {@code offset} on. */
+    /** Copies all ids to {@code target}, starting at {@code offset}. */
     void copyTo(long[] target, int offset);
 
     default boolean isEmpty() {

@@ -2,7 +2,10 @@ package io.reprise.broker.engine.match;
 
 import java.util.Arrays;
 
-/** Ids in one ascending array. A result may be of any length; a set that is added to becomes {@link ManyIds} past a length. */
+/**
+ * A set of ids in one sorted array. A match result may have any length, but adding to a large set converts it to {@link
+ * ChunkedIds}.
+ */
 final class FewIds implements EndpointIds {
     static final FewIds NONE = new FewIds(new long[0]);
 
@@ -12,7 +15,7 @@ final class FewIds implements EndpointIds {
         this.ids = ids;
     }
 
-    /** Sorts the first {@code size} ids and moves each distinct one to the front; how many those are. */
+    /** Sorts the first {@code size} ids, moves the distinct ones to the front, and returns their number. */
     static int sortDistinct(long[] ids, int size) {
         Arrays.sort(ids, 0, size);
         int distinct = Math.min(size, 1);
@@ -24,7 +27,7 @@ final class FewIds implements EndpointIds {
         return distinct;
     }
 
-    /** A copy of an ascending array with an id at a place. */
+    /** Returns a copy of the array with an id inserted at the index. */
     static long[] inserted(long[] ids, int index, long id) {
         long[] copy = new long[ids.length + 1];
         System.arraycopy(ids, 0, copy, 0, index);
@@ -33,7 +36,7 @@ final class FewIds implements EndpointIds {
         return copy;
     }
 
-    /** A copy of an array without the id at a place. */
+    /** Returns a copy of the array without the id at the index. */
     static long[] removed(long[] ids, int index) {
         long[] copy = new long[ids.length - 1];
         System.arraycopy(ids, 0, copy, 0, index);

@@ -4,24 +4,24 @@ import io.reprise.broker.model.topic.TopicFilter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One level of a filter's pattern, with what its characters mean (spec 1.3). */
+/** One level of a topic filter; see docs/topics-and-queues.md. */
 sealed interface FilterLevel {
-    /** That text exactly. */
+    /** Matches exactly this text. */
     record Literal(String text) implements FilterLevel {}
 
-    /** Any text that begins so; {@code abc*}. */
+    /** Matches any level that starts with this text, written {@code abc*}. */
     record Prefix(String text) implements FilterLevel {}
 
-    /** Any one level; {@code *} alone. */
+    /** Matches any single level, written {@code *}. */
     record Any() implements FilterLevel {}
 
-    /** One or more levels; {@code >} alone as the last. */
+    /** Matches one or more levels, written {@code >} as the last level. */
     record Further() implements FilterLevel {}
 
     FilterLevel ANY = new Any();
     FilterLevel FURTHER = new Further();
 
-    /** The levels of a pattern; {@link Further} can be the last only. */
+    /** Parses a filter into levels. Only the last can be a {@link MultiLevel}. */
     static List<FilterLevel> of(TopicFilter filter) {
         String pattern = filter.pattern();
         List<FilterLevel> levels = new ArrayList<>();

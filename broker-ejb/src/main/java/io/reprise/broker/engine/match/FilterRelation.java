@@ -8,11 +8,14 @@ import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
 
-/** How the topics that two filters select lie to each other, by their patterns (spec 1.3). Where limits of a topic's length would decide, they are taken for none. Stateless. */
+/**
+ * Compares the sets of topics that two filters match, using only their patterns. Limits on the length of a topic are
+ * ignored. Stateless.
+ */
 public final class FilterRelation {
     private FilterRelation() {}
 
-    /** Whether every topic that {@code part} selects is selected by {@code whole} too. */
+    /** Returns whether {@code whole} matches every topic that {@code part} matches. */
     public static boolean covers(TopicFilter whole, TopicFilter part) {
         List<FilterLevel> wide = FilterLevel.of(whole);
         List<FilterLevel> narrow = FilterLevel.of(part);
@@ -44,7 +47,7 @@ public final class FilterRelation {
         return wide instanceof Any || wide.equals(narrow);
     }
 
-    /** Whether some topic is selected by both. */
+    /** Returns whether at least one topic matches both filters. */
     public static boolean meet(TopicFilter one, TopicFilter other) {
         List<FilterLevel> a = FilterLevel.of(one);
         List<FilterLevel> b = FilterLevel.of(other);
@@ -62,7 +65,10 @@ public final class FilterRelation {
         return a.size() == b.size();
     }
 
-    /** Whether the first level of {@code wild} is a wildcard that selects none of the topics which {@code named} begins with. */
+    /**
+     * Returns whether {@code wild} starts with a wildcard that cannot match the reserved prefix with which {@code
+     * named} starts.
+     */
     private static boolean isBarred(List<FilterLevel> wild, List<FilterLevel> named) {
         FilterLevel first = wild.get(0);
         FilterLevel other = named.get(0);

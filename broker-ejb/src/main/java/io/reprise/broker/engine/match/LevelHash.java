@@ -3,9 +3,9 @@ package io.reprise.broker.engine.match;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * A hash of a part of a text that can be carried on character by character, so that every prefix of a topic level is looked up in one
- * pass. Its multiplier differs from start to start: nobody can prepare level names that all fall into one slot. Results never depend on
- * it. Stateless.
+ * An incremental string hash, so that every prefix of a topic level can be looked up in one pass. The multiplier is
+ * random for each start, so that an attacker cannot choose level names that collide. Match results never depend on it.
+ * Stateless.
  */
 final class LevelHash {
     static final int EMPTY = 0;
@@ -14,7 +14,7 @@ final class LevelHash {
 
     private LevelHash() {}
 
-    /** The hash of the text so far and one more character. */
+    /** Extends a hash by one character. */
     static int next(int hash, char c) {
         return hash * MULTIPLIER + c;
     }
@@ -27,7 +27,7 @@ final class LevelHash {
         return hash;
     }
 
-    /** Spreads the bits: neighbours in the text differ in the low bits only. */
+    /** Mixes the bits, because the hashes of similar strings differ only in the low bits. */
     static int spread(int hash) {
         int mixed = (hash ^ hash >>> 16) * 0x7feb352d;
         return mixed ^ mixed >>> 15;

@@ -3,11 +3,11 @@ package io.reprise.broker.engine.match;
 import java.util.Arrays;
 
 /**
- * Ids in ascending arrays of bounded length, ascending over all of them and none empty, so that adding one to a hundred thousand copies
- * a few kilobytes.
+ * A large set of ids, split into sorted, non-empty chunks of bounded length. Adding an id to a set of 100,000 copies
+ * only a few kilobytes.
  */
 final class ManyIds implements EndpointIds {
-    /** The longest array; one that would pass it is halved. */
+    /** The maximum chunk length. A chunk that would exceed it is split in half. */
     static final int CHUNK_MAX = 1024;
 
     private final long[][] chunks;
@@ -18,7 +18,7 @@ final class ManyIds implements EndpointIds {
         this.size = size;
     }
 
-    /** The same ids, not none, cut up. */
+    /** Splits a non-empty sorted array into chunks. */
     static ManyIds of(long[] ascending) {
         int half = CHUNK_MAX / 2;
         long[][] chunks = new long[(ascending.length + half - 1) / half][];
@@ -33,7 +33,7 @@ final class ManyIds implements EndpointIds {
         return size;
     }
 
-    /** Walks the arrays: for one id, not for a loop over all. */
+    /** Scans the chunks, so use {@link #forEach} to iterate. */
     @Override
     public long get(int index) {
         int rest = index;
@@ -83,7 +83,7 @@ final class ManyIds implements EndpointIds {
         return new ManyIds(shrunk.length == 0 ? dropped(chunk) : replaced(chunk, shrunk), size - 1);
     }
 
-    /** The array in which an id is or would be: the last that begins at or below it, else the first. */
+    /** Returns the index of the chunk for an id: the last chunk that starts at or below it, otherwise the first. */
     private int chunkFor(long endpointId) {
         int low = 0;
         int high = chunks.length - 1;

@@ -4,8 +4,8 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What lately asked topics were answered, each answer good for one version of the routes: a change makes all of them stale at once and
- * costs nothing. Each topic has one line; topics that share it push each other out. Any thread.
+ * A direct-mapped cache of recent topic matches. Each result is valid for one version of the routes, so a change
+ * invalidates all of them at no cost. Topics that map to the same line evict each other. Thread-safe.
  */
 final class MatchCache {
     private static final int LINES = 4096;

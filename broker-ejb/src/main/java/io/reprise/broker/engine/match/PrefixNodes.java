@@ -4,7 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The children of a node by level prefix ({@code abc*}), found with one look-up for each length of prefix there is. Immutable.
+ * A trie node's children for prefix levels ({@code abc*}). Matching needs one look-up per distinct prefix length.
+ * Immutable.
  */
 final class PrefixNodes {
     static final PrefixNodes NONE = new PrefixNodes(TextMap.empty(), new int[0], new int[0]);
@@ -14,7 +15,7 @@ final class PrefixNodes {
     /** The lengths of the prefixes, ascending. */
     private final int[] lengths;
 
-    /** How many children have the prefix length at the same place. */
+    /** The number of children for each element of {@link #lengths}. */
     private final int[] counts;
 
     private PrefixNodes(TextMap<TrieNode> byText, int[] lengths, int[] counts) {
@@ -27,17 +28,17 @@ final class PrefixNodes {
         return lengths.length == 0;
     }
 
-    /** How many lengths of prefix there are. */
+    /** Returns the number of distinct prefix lengths. */
     int lengthCount() {
         return lengths.length;
     }
 
-    /** One of them, in ascending order. */
+    /** Returns the prefix length at an index; the lengths are in ascending order. */
     int length(int index) {
         return lengths[index];
     }
 
-    /** The child whose prefix is a part of a text, of which the caller has the {@link LevelHash}. */
+    /** Returns the child whose prefix equals a substring, given the substring's {@link LevelHash}. */
     @Nullable
     TrieNode find(String text, int from, int to, int hash) {
         return byText.find(text, from, to, hash);
@@ -61,7 +62,7 @@ final class PrefixNodes {
         return new PrefixNodes(grown, inserted(lengths, place, node.key.length()), inserted(counts, place, 1));
     }
 
-    /** Without the child of that prefix, which is there. */
+    /** Returns a copy without the child for this prefix, which must exist. */
     PrefixNodes without(String prefix) {
         TextMap<TrieNode> shrunk = byText.without(prefix);
         int index = Arrays.binarySearch(lengths, prefix.length());

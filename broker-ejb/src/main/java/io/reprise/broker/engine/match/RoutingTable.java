@@ -14,16 +14,17 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The routes of one VPN: which endpoints a topic goes to. One thread at a time changes it, the one that applies log entries; any thread
- * reads at any time, never waits, and sees the routes before a change or after it, whole (an endpoint comes and goes with all its
- * subscriptions). Changes that are there already, and endpoints that are not there any more, are ignored: applying an effect never
- * fails [LOG.md L12].
+ * Maps a VPN's topics to endpoints. Only the thread that applies log entries changes it. Any thread may read it without
+ * blocking, and sees each change atomically: an endpoint appears and disappears together with its subscriptions.
+ * Repeated changes and changes to missing endpoints are ignored, because applying an effect must never fail [LOG.md
+ * L12].
  *
- * <p>A queue gets what is sent to its own network topic by its name, through a hash look-up; its subscriptions, exceptions among
- * them, have no say in that. Other endpoints may attract such a topic by a filter that names {@code #P2P} in level 1.
+ * <p>A message sent to a queue's network topic reaches the queue through a hash look-up by name, regardless of its
+ * subscriptions and exceptions. Other endpoints can subscribe to such a topic with a filter whose first level is {@code
+ * #P2P}.
  */
 public final class RoutingTable {
-    /** How many subscriptions a VPN may hold if nobody says otherwise. */
+    /** The default limit on the subscriptions of a VPN. */
     public static final int DEFAULT_MAX_SUBSCRIPTIONS = 5_000_000;
 
     private final int maxSubscriptions;
@@ -31,14 +32,14 @@ public final class RoutingTable {
     private final MatchCache cache = new MatchCache();
     private volatile Routes routes = new Routes(TextMap.empty(), SubscriptionTrie.EMPTY, 0);
 
-    /** What readers see; {@code version} rises with each change. */
+    /** The immutable snapshot that readers use. Each change increments {@code version}. */
     private record Routes(TextMap<Queue> queues, SubscriptionTrie subscriptions, long version) {
         Routes with(TextMap<Queue> otherQueues, SubscriptionTrie otherSubscriptions) {
             return new Routes(otherQueues, otherSubscriptions, version + 1);
         }
     }
 
-    /** A queue by its name. */
+    /** A queue, keyed by its name. */
     private static final class Queue extends TextMap.Entry {
         private final EndpointIds ids;
 
@@ -48,7 +49,7 @@ public final class RoutingTable {
         }
     }
 
-    /** An endpoint's own filters; the queue's name, or empty for a topic endpoint. */
+    /** An endpoint's filters. {@code queueName} is empty for a topic endpoint. */
     private record Endpoint(String queueName, NavigableSet<TopicFilter> filters) {}
 
     public RoutingTable() {
@@ -59,7 +60,10 @@ public final class RoutingTable {
         this.maxSubscriptions = maxSubscriptions;
     }
 
-    /** The endpoints that get a message of that topic, each once. A queue's network topic without such a queue: see {@link #queueId}. */
+    /**
+     * Returns the endpoints that receive a message on this topic, without duplicates. To detect a missing queue, use
+     * {@link #addressesMissingQueue}.
+     */
     public EndpointIds match(TopicName topic) {
         Routes current = routes;
         EndpointIds cached = cache.get(topic.text(), current.version());
@@ -88,7 +92,10 @@ public final class RoutingTable {
         return current.queues().find(text, TopicName.QUEUE_PREFIX.length(), text.length());
     }
 
-    /** Whether the topic is the network topic of a queue that does not exist: a guaranteed message to it is refused (spec 1.4). */
+    /**
+     * Returns whether the topic is the network topic of a queue that does not exist. A guaranteed message to it is
+     * rejected.
+     */
     public boolean addressesMissingQueue(TopicName topic) {
         return topic.isQueueTopic() && queue(routes, topic) == null;
     }
@@ -98,7 +105,10 @@ public final class RoutingTable {
         return queue == null ? OptionalLong.empty() : OptionalLong.of(queue.ids.get(0));
     }
 
-    /** An endpoint's subscriptions in the order of their text, live and read-only; empty if there is no such endpoint. */
+    /**
+     * Returns a read-only view of an endpoint's subscriptions, sorted by text. It is empty if the endpoint does not
+     * exist.
+     */
     public NavigableSet<TopicFilter> subscriptions(long endpointId) {
         Endpoint endpoint = endpoints.get(endpointId);
         return endpoint == null
@@ -106,15 +116,15 @@ public final class RoutingTable {
                 : Collections.unmodifiableNavigableSet(endpoint.filters());
     }
 
-    /** Of all endpoints, exceptions included. */
+    /** Returns the number of subscriptions on all endpoints, including exceptions. */
     public int subscriptionCount() {
         return routes.subscriptions().size();
     }
 
     /**
-     * Checks a change before it is decided on; applying one never checks.
+     * Checks the subscription limit. Call it before committing a change, because applying one never checks.
      *
-     * @throws BrokerException SUBSCRIPTION_LIMIT
+     * @throws BrokerException {@code SUBSCRIPTION_LIMIT}
      */
     public void requireRoomFor(int moreSubscriptions) {
         long wanted = (long) subscriptionCount() + moreSubscriptions;
@@ -127,7 +137,7 @@ public final class RoutingTable {
         }
     }
 
-    /** Adds a queue with its subscriptions, at once. */
+    /** Atomically adds a queue with its subscriptions. */
     public void addQueue(long endpointId, String queueName, Collection<TopicFilter> filters) {
         Queue queue = new Queue(queueName, endpointId);
         add(
@@ -136,7 +146,7 @@ public final class RoutingTable {
                 routes.queues().with(queue));
     }
 
-    /** Adds a topic endpoint with its subscription, at once. */
+    /** Atomically adds a topic endpoint with its subscription. */
     public void addTopicEndpoint(long endpointId, Collection<TopicFilter> filters) {
         add(endpointId, new Endpoint("", new ConcurrentSkipListSet<>(filters)), routes.queues());
     }
@@ -152,7 +162,7 @@ public final class RoutingTable {
         routes = routes.with(queues, subscriptions);
     }
 
-    /** Removes an endpoint with its subscriptions, at once. */
+    /** Atomically removes an endpoint with its subscriptions. */
     public void remove(long endpointId) {
         Endpoint endpoint = endpoints.remove(endpointId);
         if (endpoint == null) {
@@ -165,7 +175,7 @@ public final class RoutingTable {
         routes = routes.with(routes.queues().without(endpoint.queueName()), subscriptions);
     }
 
-    /** Adds a subscription to an endpoint; whether it was new. */
+    /** Adds a subscription to an endpoint, and returns whether it was new. */
     public boolean subscribe(long endpointId, TopicFilter filter) {
         Endpoint endpoint = endpoints.get(endpointId);
         if (endpoint == null || !endpoint.filters().add(filter)) {
@@ -175,7 +185,7 @@ public final class RoutingTable {
         return true;
     }
 
-    /** Removes a subscription of an endpoint; whether it was there. */
+    /** Removes a subscription from an endpoint, and returns whether it existed. */
     public boolean unsubscribe(long endpointId, TopicFilter filter) {
         Endpoint endpoint = endpoints.get(endpointId);
         if (endpoint == null || !endpoint.filters().remove(filter)) {

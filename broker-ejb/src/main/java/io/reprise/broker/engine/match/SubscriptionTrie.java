@@ -6,15 +6,14 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Subscriptions of endpoints, found by topic (spec 1.3). Immutable: adding and removing give another trie that shares all but the nodes
- * on the way to the filter. So any thread matches at any time without a lock and sees one state, whole; whoever changes subscriptions
- * must be one at a time and publish the new trie safely.
+ * An immutable trie that finds subscriptions by topic. A change returns a new trie that shares all nodes except those
+ * on the path to the filter. Any thread can therefore match without a lock, and sees a consistent state. Callers must
+ * serialise changes and publish the new trie safely.
  *
- * <p>Exceptions are kept in a tree of their own, which is looked at only where an inclusion matched: an endpoint is attracted if an
- * inclusion of its own matches and no exception of its own does, in whatever order they were made.
+ * <p>Exceptions are kept in a separate tree, which is searched only if an inclusion matched. An endpoint matches if one
+ * of its inclusions matches and none of its exceptions does, regardless of the order in which they were added.
  */
 public final class SubscriptionTrie {
-    /** No subscriptions. */
     public static final SubscriptionTrie EMPTY = new SubscriptionTrie(TrieNode.empty(""), TrieNode.empty(""), 0);
 
     private final TrieNode inclusions;
@@ -27,17 +26,17 @@ public final class SubscriptionTrie {
         this.size = size;
     }
 
-    /** How many subscriptions there are, exceptions included. */
+    /** Returns the number of subscriptions, including exceptions. */
     public int size() {
         return size;
     }
 
-    /** With one more subscription; this trie if it is there. */
+    /** Returns a trie with the subscription added, or this trie if it already exists. */
     public SubscriptionTrie with(long endpointId, TopicFilter filter) {
         return changed(filter, ids -> ids.with(endpointId), 1);
     }
 
-    /** Without a subscription; this trie if it is not there. */
+    /** Returns a trie with the subscription removed, or this trie if it does not exist. */
     public SubscriptionTrie without(long endpointId, TopicFilter filter) {
         return changed(filter, ids -> ids.without(endpointId), -1);
     }
@@ -54,7 +53,7 @@ public final class SubscriptionTrie {
                 : new SubscriptionTrie(after, exceptions, size + difference);
     }
 
-    /** The endpoints whose subscriptions attract the topic, each once however many of its filters match. */
+    /** Returns the endpoints whose subscriptions match the topic, without duplicates. */
     public EndpointIds match(TopicName topic) {
         EndpointIds included = new TrieWalk(topic.text()).from(inclusions);
         if (included.isEmpty() || exceptions.isEmpty()) {
@@ -63,12 +62,12 @@ public final class SubscriptionTrie {
         return without(included, new TrieWalk(topic.text()).from(exceptions));
     }
 
-    /** The same for a topic that is known to be one, without exceptions: for subscribers that have none. */
+    /** Matches an already validated topic against the inclusions only, for subscribers that have no exceptions. */
     public EndpointIds included(String topic) {
         return new TrieWalk(topic).from(inclusions);
     }
 
-    /** Whether no node is left over. */
+    /** Returns whether both trees are free of nodes. */
     boolean holdsNothing() {
         return inclusions.isEmpty() && exceptions.isEmpty();
     }

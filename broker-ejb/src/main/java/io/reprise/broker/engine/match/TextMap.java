@@ -4,9 +4,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable map from texts to entries that know their own key: a hash trie with 32-way branches. A change copies the path to its
- * entry, some hundred bytes; a look-up takes the key as part of a longer text and allocates nothing. Any thread may read any version
- * at any time.
+ * An immutable map from strings to entries that contain their own key, implemented as a 32-way hash trie. A change
+ * copies the path to its entry, which is a few hundred bytes. A look-up takes the key as a substring, and allocates
+ * nothing. Thread-safe.
  */
 final class TextMap<E extends TextMap.Entry> {
     private static final TextMap<Entry> EMPTY = new TextMap<>(null);
@@ -19,7 +19,7 @@ final class TextMap<E extends TextMap.Entry> {
         this.root = root;
     }
 
-    @SuppressWarnings("unchecked") // holds nothing
+    @SuppressWarnings("unchecked") // The empty map has no entries of any type.
     static <E extends Entry> TextMap<E> empty() {
         return (TextMap<E>) EMPTY;
     }
@@ -28,14 +28,14 @@ final class TextMap<E extends TextMap.Entry> {
         return root == null;
     }
 
-    /** The entry whose key is the text from {@code from} to before {@code to}; null if there is none. */
+    /** Returns the entry whose key equals {@code text.substring(from, to)}, or null. */
     @Nullable
     E find(String text, int from, int to) {
         return root == null ? null : find(text, from, to, LevelHash.of(text, from, to));
     }
 
-    /** The same, for a caller that has the part's {@link LevelHash} already. */
-    @SuppressWarnings("unchecked") // only entries of type E are put in
+    /** Finds an entry for a caller that already has the substring's {@link LevelHash}. */
+    @SuppressWarnings("unchecked") // Only entries of type E are added.
     @Nullable
     E find(String text, int from, int to, int hash) {
         int bits = LevelHash.spread(hash);
@@ -48,12 +48,12 @@ final class TextMap<E extends TextMap.Entry> {
         return entry != null && entry.hasKey(text, from, to) ? (E) entry : null;
     }
 
-    /** This map with the entry, in the place of one of the same key. */
+    /** Returns a map with the entry added, replacing any entry with the same key. */
     TextMap<E> with(E entry) {
         return new TextMap<>(root == null ? entry : with(root, entry, entry.bits(), 0));
     }
 
-    /** This map without the entry of that key. */
+    /** Returns a map without the entry for the key. */
     TextMap<E> without(String key) {
         if (root == null) {
             return this;
@@ -76,7 +76,7 @@ final class TextMap<E extends TextMap.Entry> {
         return present.key.equals(entry.key) ? entry : apart(present, entry, bits, depth);
     }
 
-    /** Branches down to where the hashes of two entries part, or, if they never do, a collision. */
+    /** Creates branches down to the level where two entries' hashes differ, or a collision node if they are equal. */
     private static Slot apart(Entry one, Entry other, int bits, int depth) {
         if (depth >= HASH_BITS) {
             return new Collision(new Entry[] {one, other});
@@ -98,10 +98,10 @@ final class TextMap<E extends TextMap.Entry> {
         return ((Entry) slot).key.equals(key) ? null : slot;
     }
 
-    /** What a place of the trie holds. */
+    /** A node of the trie. */
     private sealed interface Slot permits Branch, Collision, Entry {}
 
-    /** What the map holds. */
+    /** The base class of the map's entries. */
     abstract static non-sealed class Entry implements Slot {
         final String key;
 
@@ -118,7 +118,7 @@ final class TextMap<E extends TextMap.Entry> {
         }
     }
 
-    /** Up to 32 slots by five bits of the hash; only those in use take room. */
+    /** Up to 32 children, selected by five bits of the hash. Only the children that exist take space. */
     private static final class Branch implements Slot {
         private final int used;
         private final Slot[] slots;
@@ -149,8 +149,10 @@ final class TextMap<E extends TextMap.Entry> {
             return new Branch(used | bit, copy);
         }
 
-        /** This branch with another child in the place of one; itself if nothing
-         * changed, null if it became empty, the entry if one alone is left (collisions stay at their depth). */
+        /**
+         * Replaces a child. Returns this branch if nothing changed, null if it became empty, or the remaining entry if
+         * only one is left. Collision nodes stay at their depth.
+         */
         @Nullable
         Slot replace(int bits, Slot child, @Nullable Slot replacement) {
             if (replacement == child) {

@@ -4,21 +4,21 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The filters that begin with the same levels. Immutable; {@code key} is the last of those levels as the parent knows it. */
+/** A trie node for the filters that start with the same levels. {@code key} is the last of those levels. Immutable. */
 final class TrieNode extends TextMap.Entry {
-    /** Children for a level of exactly their key. */
+    /** The children that match a level exactly. */
     final TextMap<TrieNode> literals;
 
-    /** Children for a level that begins with their key. */
+    /** The children that match a level by prefix. */
     final PrefixNodes prefixes;
 
-    /** The child for any one level. */
+    /** The child for the single-level wildcard. */
     final @Nullable TrieNode any;
 
-    /** Whose filters end here. */
+    /** The endpoints whose filters end at this node. */
     final EndpointIds here;
 
-    /** Whose filters end here and go on with {@code />}. */
+    /** The endpoints whose filters end with {@code />} after this node. */
     final EndpointIds further;
 
     private TrieNode(
@@ -45,10 +45,11 @@ final class TrieNode extends TextMap.Entry {
     }
 
     /**
-     * This node with the ids of one filter below it changed; itself if nothing changed. Copies the nodes on the way, no others.
+     * Returns a node with the ids of one filter changed, or this node if nothing changed. Only the nodes on the
+     * filter's path are copied.
      *
      * @param levels the filter's levels
-     * @param depth how many of them lead to this node
+     * @param depth the number of levels that lead to this node
      */
     TrieNode changed(List<FilterLevel> levels, int depth, UnaryOperator<EndpointIds> change) {
         if (depth == levels.size()) {

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.match;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** One look for a topic in a trie: gathers the id sets of the filters that match. Used once, by one thread. */
+/** One search of a trie for a topic. It collects the id sets of the matching filters. Used once, by one thread. */
 final class TrieWalk {
     private final String topic;
     private EndpointIds[] found = new EndpointIds[4];
@@ -13,7 +13,7 @@ final class TrieWalk {
         this.topic = topic;
     }
 
-    /** The ids whose filters match, each once. */
+    /** Returns the ids whose filters match, without duplicates. */
     EndpointIds from(TrieNode root) {
         enterFirstLevel(root);
         return switch (size) {
@@ -23,7 +23,7 @@ final class TrieWalk {
         };
     }
 
-    /** Level 1 has rules of its own for topics that start with {@code #P2P} or {@code $} (spec 1.3). */
+    /** Wildcards in the first level have special rules for topics that start with {@code #P2P} or {@code $}. */
     private void enterFirstLevel(TrieNode root) {
         boolean wildcards = !topic.startsWith("#P2P");
         boolean alone = wildcards && !topic.startsWith("$");
@@ -46,7 +46,7 @@ final class TrieWalk {
         step(node.literals.find(topic, from, to), to);
     }
 
-    /** Goes into a child, if there is one, whose level ends before {@code to}. */
+    /** Descends into a child, if it exists. {@code to} is the end of the child's level in the topic. */
     private void step(@Nullable TrieNode child, int to) {
         if (child == null) {
             return;

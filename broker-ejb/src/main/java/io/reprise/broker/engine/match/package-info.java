@@ -1,4 +1,4 @@
-/** Which endpoints attract a topic: the subscriptions of a VPN (spec 1.3). */
+/** Subscription matching: finds the endpoints that receive a topic. */
 @NullMarked
 package io.reprise.broker.engine.match;
 

@@ -33,8 +33,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
 /**
- * The engine's metrics, one registry a broker, in base units, labelled by VPN and never by topic [spec 5.6]. The committer
- * observes, the scraping thread reads.
+ * The engine's Prometheus metrics, in one registry per broker; see docs/metrics.md. They use base units, and are
+ * labelled by VPN but never by topic. The committer records values, and the scraping thread reads them.
  */
 public final class EngineMetrics {
     private final PrometheusRegistry registry = new PrometheusRegistry();
@@ -42,7 +42,7 @@ public final class EngineMetrics {
     private final List<OneLook<?>> looks = new CopyOnWriteArrayList<>();
     private final Object scraping = new Object();
 
-    /** Where a figure of each VPN comes from, when somebody scrapes. */
+    /** Supplies a value for each VPN during a scrape. */
     public interface Source<T> {
         void forEach(BiConsumer<String, T> each);
     }
@@ -53,12 +53,12 @@ public final class EngineMetrics {
         return look;
     }
 
-    /** Registers what is read from the VPNs' statistics at each scrape. */
+    /** Registers the metrics that come from each VPN's statistics. */
     public void readFrom(Source<VpnStatistics> source) {
         ServedFigures.register(this, once(source));
     }
 
-    /** Registers how many messages were refused to their publishers, by reason; asked at each scrape. */
+    /** Registers the counter of rejected publishes by reason. */
     public void rejectionsFrom(Source<Map<ErrorCode, Long>> source) {
         CounterWithCallback.builder()
                 .name("reprise_messages_rejected_by_reason_total")
@@ -85,7 +85,7 @@ public final class EngineMetrics {
         new MemoryMetrics(registry, budget).register(failures);
     }
 
-    /** Registers how much InnoDB has still to purge; asked at each scrape. */
+    /** Registers InnoDB's history list length, which shows how far its purge is behind. */
     public void databaseHistory(LongSupplier length) {
         GaugeWithCallback.builder()
                 .name("reprise_database_history_records")
@@ -94,7 +94,7 @@ public final class EngineMetrics {
                 .register(registry);
     }
 
-    /** Registers what is read from the VPNs' replay logs at each scrape. */
+    /** Registers the replay log metrics. */
     public void replayLogsFrom(Source<ReplayLogFigures> source) {
         ReplayLogFigures.register(this, once(source));
     }
@@ -114,15 +114,15 @@ public final class EngineMetrics {
                 StorageFigures::neededBytes);
     }
 
-    /** Registers what is read from the VPNs' live sides at each scrape. */
+    /** Registers the metrics of live delivery. */
     public void liveFrom(Source<LiveStatistics> source) {
         LiveFigures.register(this, once(source));
     }
 
     /**
-     * Registers how many alarms of each kind hold, and how often each event happened.
+     * Registers the number of active alarms and of past events, by name.
      *
-     * @param vpns the names of all; asked at each scrape, as {@code alarms} and {@code events}
+     * @param vpns supplies the names of all VPNs at each scrape
      */
     public void alarmsAndEvents(Supplier<? extends Collection<String>> vpns, Alarms alarms, Events events) {
         GaugeWithCallback.builder()
@@ -173,7 +173,7 @@ public final class EngineMetrics {
                 .register(registry);
     }
 
-    /** Registers what REST delivery points do; asked at each scrape. */
+    /** Registers the metrics of REST delivery points. */
     public void pushesFrom(Source<List<PushStatistics>> source) {
         CounterWithCallback.builder()
                 .name("reprise_pushed_messages_total")
@@ -197,11 +197,7 @@ public final class EngineMetrics {
         return points.stream().mapToLong(figure).sum();
     }
 
-    /**
-     * Registers the alarm that a jump of this machine's clock is refused [LOG.md L20].
-     *
-     * @param refused asked at each scrape
-     */
+    /** Registers the gauge that shows whether the broker is ignoring a jump of the system clock [LOG.md L20]. */
     public void clockRefused(Source<Boolean> refused) {
         gauge(
                 refused,
@@ -210,11 +206,7 @@ public final class EngineMetrics {
                 holds -> holds ? 1 : 0);
     }
 
-    /**
-     * Registers how much waits for the committer.
-     *
-     * @param operations asked at each scrape
-     */
+    /** Registers the number of operations that wait for the committer. */
     public void waitingOperations(Source<Integer> operations) {
         gauge(
                 operations,
@@ -243,17 +235,17 @@ public final class EngineMetrics {
                 .register(registry);
     }
 
-    /** Observes one VPN. */
+    /** Returns a listener that records one VPN's histograms. */
     public CommitListener commitListener(String vpn) {
         return histograms.listener(vpn);
     }
 
-    /** A VPN that is no more is not told of. */
+    /** Removes the histograms of a deleted VPN. */
     public void forget(String vpn) {
         histograms.forget(vpn);
     }
 
-    /** Writes everything as Prometheus text. */
+    /** Writes all metrics in the Prometheus text format. */
     public void write(OutputStream out) throws IOException {
         MetricSnapshots snapshots;
         synchronized (scraping) {

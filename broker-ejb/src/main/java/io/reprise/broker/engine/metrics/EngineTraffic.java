@@ -52,7 +52,7 @@ public final class EngineTraffic implements VpnTraffic {
         dispatch.traffic().clear(totals(dispatch));
     }
 
-    /** When the endpoint's first message arrived; 0 if there is none. */
+    /** Returns the arrival time of the endpoint's first message; 0 if it has none. */
     OptionalLong oldestMillis(EndpointConfig endpoint, EndpointDispatch dispatch) {
         long msgId = dispatch.durable().oldestMsgId();
         return msgId == 0

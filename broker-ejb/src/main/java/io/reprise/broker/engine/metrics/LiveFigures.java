@@ -2,7 +2,7 @@ package io.reprise.broker.engine.metrics;
 
 import io.reprise.broker.model.live.LiveStatistics;
 
-/** The live side's figures, as they are scraped [spec 1.5, 3]. */
+/** Registers the metrics of live subscribers, snapshots, history and direct messages. */
 final class LiveFigures {
     private LiveFigures() {}
 

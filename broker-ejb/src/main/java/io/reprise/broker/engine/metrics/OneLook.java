@@ -6,8 +6,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A source that is asked once for each scrape, however many metrics come from it: figures of one moment, and of ten thousand endpoints
- * they are not summed up for each metric anew. Guarded by who scrapes.
+ * Reads a source once per scrape, however many metrics use it. Those metrics are then consistent with each other, and
+ * totals over thousands of endpoints are computed only once. Guarded by the scrape lock.
  */
 final class OneLook<T> implements EngineMetrics.Source<T> {
     private final EngineMetrics.Source<T> source;
@@ -17,7 +17,7 @@ final class OneLook<T> implements EngineMetrics.Source<T> {
         this.source = source;
     }
 
-    /** Another scrape begins, or one is over. */
+    /** Discards the cached values. Called before and after each scrape. */
     void forget() {
         seen = null;
     }

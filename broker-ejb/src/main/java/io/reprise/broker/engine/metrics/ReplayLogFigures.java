@@ -3,9 +3,9 @@ package io.reprise.broker.engine.metrics;
 import io.reprise.broker.model.replay.ReplayLogStatus;
 
 /**
- * A replay log's figures, as they are scraped [spec 2.1]. A VPN without a log has none.
+ * The metrics of a replay log. A VPN without a replay log reports none.
  *
- * @param quotaBytes its {@code maxSpoolUsage} in bytes
+ * @param quotaBytes its {@code maxSpoolUsage}, in bytes
  */
 public record ReplayLogFigures(ReplayLogStatus status, long quotaBytes) {
     static void register(EngineMetrics metrics, EngineMetrics.Source<ReplayLogFigures> source) {

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.metrics;
 
 import io.reprise.broker.model.management.VpnStatistics;
 
-/** A VPN's figures, as they are scraped: what it stores, delivers and replays [spec 1, 2, 4]. */
+/** Registers a VPN's metrics for publishing, delivery, replay and the log. */
 final class ServedFigures {
     private static final double MILLIS = 1e3;
 

@@ -7,8 +7,8 @@ import io.prometheus.metrics.model.snapshots.Unit;
 import io.reprise.broker.engine.commit.CommitListener;
 
 /**
- * How entries, publishes and deliveries of each VPN are distributed. Observed by the committer and by sessions, some 50 ns each; read by
- * the scraping thread.
+ * The histograms of each VPN's commits, publishes and deliveries. The committer and the sessions record values, at
+ * about 50 ns each. The scraping thread reads them.
  */
 final class VpnHistograms {
     private static final double NANOS = 1e9;
@@ -61,7 +61,7 @@ final class VpnHistograms {
                 .withoutExemplars();
     }
 
-    /** Observes one VPN. */
+    /** Returns a listener that records one VPN's values. */
     CommitListener listener(String vpn) {
         return new Observations(
                 commitSeconds.labelValues(vpn),
@@ -72,7 +72,7 @@ final class VpnHistograms {
                 deliverySeconds.labelValues(vpn));
     }
 
-    /** A VPN that is no more is not told of. */
+    /** Removes the series of a deleted VPN. */
     void forget(String vpn) {
         commitSeconds.remove(vpn);
         commitOperations.remove(vpn);

@@ -1,4 +1,4 @@
-/** What the broker measures of itself. */
+/** The broker's Prometheus metrics and traffic statistics. */
 @NullMarked
 package io.reprise.broker.engine.metrics;
 

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The objects of one VPN as they are on disk. The committer changes it, after the change is on disk; anyone reads it. A concurrent map
- * guards it; a lock keeps who works something out from several of them from seeing a change in part.
+ * The stored configuration objects of one VPN. Only the committer changes it, after the change is stored. Any thread
+ * may read it. A read-write lock lets a reader of several objects see each change atomically.
  */
 public final class ObjectDirectory implements ObjectLookup {
     private final ConcurrentNavigableMap<ObjectName, ObjectView> byName = new ConcurrentSkipListMap<>();
@@ -27,7 +27,7 @@ public final class ObjectDirectory implements ObjectLookup {
         return byName.get(name);
     }
 
-    /** Adds an object, or replaces the one of that name. */
+    /** Adds an object, or replaces the one with the same name. */
     public void put(ObjectView object) {
         byName.put(object.name(), object);
         generation.incrementAndGet();
@@ -38,7 +38,10 @@ public final class ObjectDirectory implements ObjectLookup {
         generation.incrementAndGet();
     }
 
-    /** Takes a change of several objects over, of which {@link #whole} sees all or nothing. The committer's thread. */
+    /**
+     * Applies changes to several objects, atomically with respect to {@link #readConsistently}. Called by the committer
+     * thread.
+     */
     public void change(Runnable puts) {
         lock.writeLock().lock();
         try {
@@ -48,7 +51,7 @@ public final class ObjectDirectory implements ObjectLookup {
         }
     }
 
-    /** What is worked out from the objects as they were between two changes; short, it holds up the next change. */
+    /** Runs a reader against a consistent state of the objects. It must be short, because it blocks the next change. */
     public <T> T whole(Supplier<T> worker) {
         lock.readLock().lock();
         try {
@@ -58,7 +61,7 @@ public final class ObjectDirectory implements ObjectLookup {
         }
     }
 
-    /** Rises with each change, after it: what was worked out from these objects before it may be outdated. */
+    /** Returns a counter that is incremented after each change, so that callers can detect stale derived data. */
     public long generation() {
         return generation.get();
     }
@@ -68,7 +71,7 @@ public final class ObjectDirectory implements ObjectLookup {
         return after(kind, parent, "").values();
     }
 
-    /** All of a kind, whatever they belong to. */
+    /** Returns all objects of a kind, regardless of their parent. */
     public Collection<ObjectView> of(ObjectKind kind) {
         ConcurrentNavigableMap<ObjectName, ObjectView> from = byName.tailMap(new ObjectName(kind, "", ""), false);
         boolean isLast = kind.ordinal() == ObjectKind.values().length - 1;
@@ -78,13 +81,13 @@ public final class ObjectDirectory implements ObjectLookup {
                         .values();
     }
 
-    /** Up to {@code limit} of a kind that belong to the same one, whose names come after {@code afterName}. */
+    /** Returns up to {@code limit} objects of a kind and parent whose names sort after {@code afterName}. */
     public List<ObjectView> page(ObjectKind kind, String parent, String afterName, int limit) {
         return after(kind, parent, afterName).values().stream().limit(limit).toList();
     }
 
     private ConcurrentNavigableMap<ObjectName, ObjectView> after(ObjectKind kind, String parent, String afterName) {
-        // The least text that comes after the parent's.
+        // The smallest string that sorts after the parent's name.
         ObjectName end = new ObjectName(kind, parent + '\0', "");
         return byName.subMap(new ObjectName(kind, parent, afterName), false, end, false);
     }

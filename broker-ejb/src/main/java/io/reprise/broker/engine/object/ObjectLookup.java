@@ -6,11 +6,11 @@ import io.reprise.broker.model.object.ObjectView;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/** The objects of a VPN: as they are, or as a change that is being worked out will leave them. */
+/** Looks up a VPN's configuration objects, either as stored or as a pending change will leave them. */
 public interface ObjectLookup {
     @Nullable
     ObjectView find(ObjectName name);
 
-    /** All of a kind that belong to the same one, in the order of names. */
+    /** Returns all objects of a kind and parent, sorted by name. */
     Collection<ObjectView> of(ObjectKind kind, String parent);
 }

@@ -14,16 +14,19 @@ import io.reprise.broker.model.settings.FirstVersion;
 import java.util.List;
 import java.util.Set;
 
-/** What of a VPN's objects must be there for others. Stateless. */
+/** Enforces referential integrity among a VPN's configuration objects. Stateless. */
 public final class ObjectReferences {
-    /** The objects that each VPN has for ever: what applications in the server without credentials are. */
+    /** The built-in objects of every VPN. They apply to applications in the server that have no credentials. */
     private static final Set<ObjectName> PERMANENT = Set.of(
             ObjectName.of(ObjectKind.ACL_PROFILE, ClientIdentity.DEFAULT_USERNAME),
             ObjectName.of(ObjectKind.CLIENT_USERNAME, ClientIdentity.DEFAULT_USERNAME));
 
     private ObjectReferences() {}
 
-    /** The permanent objects as they are at first: whoever is in the server may publish and consume everywhere [spec 5.4]. */
+    /**
+     * Returns the built-in objects with their initial settings, which let applications in the server publish and
+     * consume everywhere.
+     */
     public static List<ObjectView> permanent(long createdMillis) {
         AttributeValues everything = ObjectKind.ACL_PROFILE
                 .attributes()
@@ -49,12 +52,12 @@ public final class ObjectReferences {
                         createdMillis));
     }
 
-    /** Whether it is one that each VPN has. */
+    /** Returns whether the object is built in. */
     public static boolean isPermanent(ObjectName name) {
         return PERMANENT.contains(name);
     }
 
-    /** What an object to be created or changed names must be there. */
+    /** Throws if a new or changed object refers to an object that does not exist. */
     public static void requireNamed(ObjectLookup objects, ObjectName name, AttributeValues values) {
         if (name.kind() == ObjectKind.CLIENT_USERNAME) {
             String profile = values.get(ClientUsernameAttributes.ACL_PROFILE);
@@ -68,7 +71,7 @@ public final class ObjectReferences {
         }
     }
 
-    /** An object that others name, or that is there for ever, is not deleted. */
+    /** Throws if the object is built in, or if another object refers to it. */
     public static void requireUnnamed(ObjectLookup objects, ObjectName name) {
         if (PERMANENT.contains(name)) {
             throw BrokerException.refused(

@@ -6,11 +6,10 @@ import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.store.VpnObjectEntity;
 
-/** Objects as rows and back. Stateless. */
+/** Converts between configuration objects and JPA entities. Stateless. */
 public final class ObjectRows {
     private ObjectRows() {}
 
-    /** The row of an object. */
     public static VpnObjectEntity row(String vpn, ObjectView object) {
         ObjectName name = object.name();
         return new VpnObjectEntity(
@@ -23,7 +22,6 @@ public final class ObjectRows {
                 object.createdMillis());
     }
 
-    /** The object of a row. */
     public static ObjectView object(VpnObjectEntity row) {
         ObjectKind kind = ObjectKind.valueOf(row.kind());
         return new ObjectView(

@@ -1,4 +1,6 @@
-/** The named objects of a VPN in memory, as stored and as they may change. */
+/**
+ * A VPN's configuration objects in memory, such as ACL profiles and client usernames, and the references between them.
+ */
 @NullMarked
 package io.reprise.broker.engine.object;
 

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.owner;
 
 import java.util.Set;
 
-/** What ownership needs to know about the cluster view. Thread-safe; no method blocks. */
+/** The cluster view, as the ownership code needs it. Thread-safe; no method blocks. */
 public interface Membership {
     /** This node's transport address, which differs at every start. Called only while {@link #mayOwn} is true. */
     String address();

@@ -59,7 +59,7 @@ final class Observations {
         graceNanos = silenceNanos / 6;
     }
 
-    /** 250 ms for a silence of 6 s or more. */
+    /** Returns the interval between reads, which is 250 ms if the permitted silence is 6 s or more. */
     Duration readInterval() {
         return Duration.ofNanos(Math.min(graceNanos / 4, TimeUnit.MILLISECONDS.toNanos(250)));
     }
@@ -105,7 +105,9 @@ final class Observations {
         return Optional.ofNullable(vpns.get(vpn)).map(observed -> observed.row);
     }
 
-    /** Whether only another attempt can show that the owner has gone. */
+    /**
+     * Returns whether the owner holds the named lock, so that only another takeover attempt can show that it has gone.
+     */
     boolean isLocked(String vpn) {
         Observed observed = vpns.get(vpn);
         return observed != null && observed.locked;

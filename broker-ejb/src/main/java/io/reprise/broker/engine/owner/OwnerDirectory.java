@@ -33,17 +33,17 @@ public final class OwnerDirectory {
         membership = cluster;
     }
 
-    /** Empty outside a cluster. */
+    /** Returns the cluster membership, which is empty outside a cluster. */
     public Optional<Membership> membership() {
         return Optional.ofNullable(membership);
     }
 
-    /** Empty if the VPN does not exist, has never had an owner, or has not been read yet. */
+    /** Returns a VPN's owner. Empty if the VPN does not exist, has never had an owner, or has not been read yet. */
     public Optional<Owner> owner(String vpn) {
         return Optional.ofNullable(owners.get(vpn));
     }
 
-    /** By VPN name. */
+    /** Returns the owners by VPN name. */
     public Map<String, Owner> owners() {
         return owners;
     }
@@ -53,7 +53,7 @@ public final class OwnerDirectory {
         listeners.add(listener);
     }
 
-    /** Whether the owners were read from the database within that time. */
+    /** Returns whether the owners were read from the database within the given time. */
     public boolean wasReadWithin(Duration time) {
         return System.nanoTime() - readNanos < time.toNanos();
     }

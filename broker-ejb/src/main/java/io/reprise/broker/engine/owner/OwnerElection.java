@@ -51,7 +51,7 @@ public final class OwnerElection {
         observations = new Observations(table.ownerSilence(), directory::successor);
     }
 
-    /** How often {@link #read} must be called. */
+    /** Returns how often {@link #read} must be called. */
     public Duration readInterval() {
         return observations.readInterval();
     }
@@ -86,7 +86,7 @@ public final class OwnerElection {
             return List.of();
         }
         Set<String> members = membership.members();
-        // Without a view, nothing but silence shows that an owner has failed.
+        // Without a cluster view, only missing heartbeats show that an owner has failed.
         return observations.due(
                 membership.address(), members, owner -> membership instanceof Alone || members.contains(owner));
     }

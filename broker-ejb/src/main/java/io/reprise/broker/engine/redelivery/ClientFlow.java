@@ -17,7 +17,7 @@ import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.vpn.Replay;
 import java.util.Optional;
 
-/** A caller's flow. Its requests are refused as soon as the caller may no longer consume. Thread-safe. */
+/** A client's flow. Its requests are rejected as soon as the client loses permission to consume. Thread-safe. */
 final class ClientFlow extends EngineFlow {
     private final CallScope scope;
     private final BindRequest request;

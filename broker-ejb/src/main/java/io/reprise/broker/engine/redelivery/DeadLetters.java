@@ -31,8 +31,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves messages to dead message queues and back, each move within one entry: out of one endpoint, into the other, under a new id
- * that stands for the old one [spec 4.3, LOG.md L13]. The committer's.
+ * Moves messages to dead message queues, and retries them. Each move is one entry, which removes the message from one
+ * endpoint and adds it to the other under a new id that refers to the original [LOG.md L13]. Used only by the committer
+ * thread, except where noted.
  */
 final class DeadLetters {
 
@@ -47,10 +48,11 @@ final class DeadLetters {
     }
 
     /**
-     * A message has died. It goes to its endpoint's dead message queue; it is deleted if the endpoint says so by naming none, or
-     * if its publisher doesn't want it kept and the endpoint respects that or has no such queue.
+     * Moves a message to its endpoint's dead message queue. The message is deleted instead if the endpoint names no
+     * such queue. It is also deleted if it is not DMQ-eligible, and the endpoint respects that flag or the queue does
+     * not exist.
      *
-     * @return false if there is nowhere to go with it: nothing was done, and it is to be held where it is
+     * @return false if the message could be neither moved nor deleted; it then stays on its endpoint
      */
     boolean die(
             AckRef ref, MessageSlot slot, DeathReason reason, int deliveries, RecentFailures failures, Draft draft) {
@@ -84,7 +86,7 @@ final class DeadLetters {
                 first,
                 failures.of(slot, deliveries),
                 ReturnPath.of(slot.alias(), directory).endpointIds());
-        // Nothing there expires by what its publisher or its old endpoint said.
+        // The expiration times from the publisher and the source endpoint do not apply on the dead message queue.
         place(
                 slot.moved(
                         Admission.placement(
@@ -97,10 +99,10 @@ final class DeadLetters {
     }
 
     /**
-     * A dead message goes back to where it died, as new: not delivered yet, its time to live from the beginning. If that is
-     * another dead message queue, it is still a dead letter there.
+     * Moves a dead letter back to its source endpoint, with its delivery count and time to live reset. If the source is
+     * another dead message queue, the message remains a dead letter there.
      *
-     * @return what is in its way, and nothing was done; null if it went
+     * @return null if the message was moved, otherwise the reason why it was not
      */
     @Nullable
     Obstruction retry(AckRef ref, DeadMessage message, Draft draft) {
@@ -143,12 +145,12 @@ final class DeadLetters {
         return null;
     }
 
-    /** Holds seized messages for which {@link #die} returned false. */
+    /** Holds reserved messages for which {@link #deadLetter} returned false. */
     void hold(EndpointDispatch on, List<MessageSlot> messages, DeathReason reason) {
         dispatch.hold(on, messages, reason, () -> room(on.config()));
     }
 
-    /** Estimates what {@link #die} would accept. Any thread may call this. */
+    /** Estimates what {@link #deadLetter} would accept. Safe to call from any thread. */
     DeadLetterRoom room(EndpointConfig on) {
         EndpointConfig target = target(on);
         if (isDeleted(on, target, true)) {
@@ -190,7 +192,10 @@ final class DeadLetters {
                 || !eligible && (settings.respectDmqEligibleEnabled() || target == null);
     }
 
-    /** Why an endpoint does not take it, for people; null if it does, and then its oldest may have to go for that. */
+    /**
+     * Admits a message to an endpoint, which may evict its oldest messages. Returns null on success, otherwise the
+     * reason for display.
+     */
     private @Nullable String refusal(EndpointConfig target, MessageSlot slot, Draft draft) {
         EndpointState there = draft.state().endpoint(target.id());
         if (there == null) {
@@ -206,7 +211,9 @@ final class DeadLetters {
         return null;
     }
 
-    /** On a last-value queue what is there is newer than what died there before. */
+    /**
+     * Returns whether a last-value queue holds a message, which must be newer than one that was dead-lettered from it.
+     */
     private boolean hasNewerValue(EndpointConfig home, Draft draft) {
         EndpointState there = draft.state().endpoint(home.id());
         return home.settings().isLastValueQueue()

@@ -5,7 +5,7 @@ import io.reprise.broker.engine.log.MessageSlot;
 /**
  * A message on a dead message queue that is to be retried.
  *
- * @param slot its directory slot there
- * @param ttlMillis the time to live its publisher gave it, which begins anew; 0 = for ever
+ * @param slot its metadata on that queue
+ * @param ttlMillis the publisher's time to live, which restarts on retry; 0 means unlimited
  */
 public record DeadMessage(MessageSlot slot, long ttlMillis) {}

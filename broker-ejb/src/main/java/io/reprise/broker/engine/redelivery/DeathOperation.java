@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A proposal to take messages off an endpoint that have died there, at most 1,000 an operation [LOG.md L19]: each goes to the
- * dead message queue, or is deleted, or stays: held where it is, but free again if it was only to make room. They were seized before; if the operation is rejected they are free
- * again, and only then.
+ * Dead-letters up to 1,000 reserved messages of an endpoint [LOG.md L19]. Each is moved to the dead message queue,
+ * deleted or left in place. If the operation is rejected, the reservations are cancelled; if its outcome is unknown,
+ * they remain.
  */
 final class DeathOperation extends Operation {
     private final DeadLetters deadLetters;
@@ -23,7 +23,10 @@ final class DeathOperation extends Operation {
     private final List<MessageSlot> messages;
     private final DeathReason reason;
     private final int failureBytes;
-    /** Those that could go nowhere; written by the committer, read by it when the operation is settled. */
+    /**
+     * The messages that could be neither moved nor deleted. The committer writes the list, and reads it when the
+     * operation is settled.
+     */
     private final List<MessageSlot> held = new ArrayList<>();
 
     DeathOperation(EndpointDispatch seizedFrom, List<MessageSlot> messages, DeathReason reason, VpnCore core) {
@@ -42,7 +45,10 @@ final class DeathOperation extends Operation {
         return 64 + Draft.moveBytes(messages) + failureBytes;
     }
 
-    /** What has died is held; what was only to make room, or to go as an administrator wished, is as it was. */
+    /**
+     * Holds messages that are exhausted or expired. Messages chosen by overflow or by an administrator become available
+     * again.
+     */
     private void stay() {
         if (reason == DeathReason.REDELIVERY || (reason == DeathReason.TTL && !isExpirySuspended())) {
             deadLetters.hold(seizedFrom, held, reason);
@@ -67,7 +73,6 @@ final class DeathOperation extends Operation {
         }
     }
 
-    /** Messages have died: each moves, is deleted, or is held. */
     @Override
     protected boolean decide(Draft draft) {
         int gone = 0;

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a browser stands in a backlog, and the page of it that comes next: the highest priority first, within it in the order of ids.
- * One thread at a time moves it; the state is read by the committer, between two entries.
+ * A browser's position in a backlog. It pages through the messages by descending priority, and then by id. One thread
+ * at a time advances it, and the committer reads each page between two entries.
  */
 final class EndpointWalk {
     private static final int PAGE = 256;
@@ -27,14 +27,15 @@ final class EndpointWalk {
     }
 
     /**
-     * A message on the way.
+     * A message to browse.
      *
-     * @param isCopy whether a replay has put it there: it expires as is said here, else as its slot says
-     * @param expirationMillis of a copy, milliseconds of the epoch; 0 = never
+     * @param isCopy whether a replay added it; it then expires at {@code expirationMillis} instead of the time in its
+     *     slot
+     * @param expirationMillis a copy's expiration time, in epoch milliseconds; 0 means never
      */
     record Step(int lane, long msgId, int attempts, boolean isCopy, long expirationMillis) {}
 
-    /** The steps after where it stands; empty if there are none, or no endpoint any more. */
+    /** Returns the next page. It is empty at the end of the backlog, or if the endpoint was deleted. */
     List<Step> page(VpnState state) {
         EndpointState endpoint = state.endpoint(endpointId);
         List<Step> page = List.of();

@@ -22,8 +22,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A browser: pages of ids from the state, each message read when it is asked for. It claims no messages, so that it can't be in
- * anybody's way. One thread at a time.
+ * A queue browser. It fetches pages of ids from the state, and reads each message on demand. It claims no messages, so
+ * it never delays consumers. Not thread-safe.
  */
 final class EngineBrowse implements Browse {
     private static final System.Logger LOG = SafeLogger.of(EngineBrowse.class);
@@ -47,7 +47,6 @@ final class EngineBrowse implements Browse {
         this.walk = new EndpointWalk(endpointId, search);
     }
 
-    /** A message that is looked at. */
     private record Browsed(
             Message message,
             long msgId,
@@ -97,7 +96,7 @@ final class EngineBrowse implements Browse {
         return page.peek();
     }
 
-    /** Null if it is gone meanwhile, or damaged. */
+    /** Reads a message, or returns null if it has been removed or is corrupt. */
     private @Nullable Browsed readable(Step step) {
         try {
             return read(step);

@@ -25,7 +25,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The messages of an endpoint of whoever serves the VPN now. Thread-safe; holds no state of its own. */
+/**
+ * Lists and manages an endpoint's messages. Each call uses the VPN's current ownership epoch. Stateless and
+ * thread-safe.
+ */
 final class EngineMessages implements MessagesSpi {
     private static final int PAGE = 1_000;
 
@@ -112,7 +115,9 @@ final class EngineMessages implements MessagesSpi {
         });
     }
 
-    /** By the id that it was published under, which a moved one has kept for people. */
+    /**
+     * Finds a message by the id under which it was published. Users see that id even after the message has been moved.
+     */
     private static MessageSlot found(VpnCore core, EndpointConfig source, ReplicationGroupMsgId id) {
         long from = id.msgId() - 1;
         while (true) {

@@ -50,7 +50,7 @@ final class ExpiringLane {
         this.heldVersion = dispatch.seizures().heldExpiredVersion();
     }
 
-    /** What one page contained. */
+    /** The result of reading one page. */
     private record Page(Map<AckRef, MessageSlot> expired, long nextExpiryMillis) {}
 
     long endpointId() {
@@ -61,7 +61,7 @@ final class ExpiringLane {
         return number;
     }
 
-    /** Returns from when {@link #sweepIfDue} must be called. */
+    /** Returns the time from which {@link #sweepIfDue} must be called. */
     long dueMillis() {
         return watched ? 0 : nextSweepMillis;
     }
@@ -75,10 +75,10 @@ final class ExpiringLane {
     void sweepIfDue(long nowMillis) {
         checkHeld();
         if (nextSweepMillis <= nowMillis || unavailable.stream().anyMatch(this::isAvailable)) {
-            nextSweepMillis = 0; // a sweep that fails is repeated
+            nextSweepMillis = 0; // A failed sweep is repeated.
             nextSweepMillis = sweep(nowMillis);
         }
-        // In this order: a message that stops being held has changed the version by then.
+        // The order matters: by the time a message stops being held, the version has changed.
         watched = !unavailable.isEmpty() || dispatch.held() > 0;
         checkHeld();
     }

@@ -19,8 +19,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Removes expired messages that no consumer asks for [LOG.md L19]. It keeps the expiring lanes ordered by when they are due, so a run
- * visits only endpoints that have changed and lanes that are due. One thread at a time, except for {@link #changed}.
+ * Removes expired messages without waiting for a consumer to reach them [LOG.md L19]. It keeps the expiring lanes
+ * ordered by due time, so a run visits only changed endpoints and due lanes. Used by one thread at a time, except for
+ * {@link #changed}.
  */
 public final class ExpirySweeper implements Duty {
     private final VpnCore core;

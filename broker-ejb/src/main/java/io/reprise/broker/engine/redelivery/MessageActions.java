@@ -32,8 +32,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an administrator does to messages of an endpoint: each batch is read here, seized, and put to the committer as one operation
- * [LOG.md L19]. One thread.
+ * An administrator's actions on an endpoint's messages. Each batch is read on the caller's thread, reserved, and
+ * submitted to the committer as one operation [LOG.md L19]. Not thread-safe.
  */
 final class MessageActions {
     private static final int BATCH = 1_000;
@@ -50,9 +50,9 @@ final class MessageActions {
     }
 
     /**
-     * A message that was read and let go again: a thousand of them may be large.
+     * A selected message without its body, because a batch of 1,000 bodies could be large.
      *
-     * @param ttlMillis the time to live its publisher gave it; 0 = for ever
+     * @param ttlMillis the publisher's time to live; 0 means unlimited
      */
     private record Candidate(MessageSlot slot, boolean isDamaged, long ttlMillis) {}
 
@@ -100,7 +100,7 @@ final class MessageActions {
         }
     }
 
-    /** What became of them so far. */
+    /** Accumulates the results of a retry. */
     private static final class Tally {
         private final Map<RetryObstacle, Long> stayed = new EnumMap<>(RetryObstacle.class);
         private @Nullable Obstruction last;
@@ -118,7 +118,7 @@ final class MessageActions {
 
     // ---- delete ----
 
-    /** Reads no bodies. */
+    /** Deletes all available messages without reading their bodies. */
     long deleteAll() {
         long lastMsgId = core.atBoundary(VpnState::lastMsgId);
         long deleted = 0;
@@ -231,7 +231,7 @@ final class MessageActions {
         return moved[0];
     }
 
-    // ---- delayed ones ----
+    // ---- delayed messages ----
 
     long releaseDelayed() {
         List<Long> delayed = dispatch.delayed();
@@ -289,7 +289,10 @@ final class MessageActions {
         }
     }
 
-    /** Empty if it is gone, or the selector doesn't want it; none wants a damaged one. */
+    /**
+     * Reads a message. Empty if it has been removed or does not match the selector. A corrupt message matches no
+     * selector.
+     */
     private Optional<Candidate> read(long msgId, @Nullable Selector selector) {
         MessageSlot slot = core.reader().slot(msgId);
         Message message = slot == null ? null : message(msgId);

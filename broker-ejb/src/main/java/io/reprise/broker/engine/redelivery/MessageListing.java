@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What is on an endpoint, as an administrator sees it. Only {@link #content} reads bodies. One thread. */
+/** Lists an endpoint's messages for an administrator. Only {@link #content} reads bodies. Not thread-safe. */
 final class MessageListing {
     private final VpnCore core;
     private final long originBits;
@@ -36,7 +36,10 @@ final class MessageListing {
                 .orElse(0L));
     }
 
-    /** Up to {@code limit} messages whose ids are greater, in their order; those that vanish meanwhile are left out, others follow. */
+    /**
+     * Returns up to {@code limit} messages with ids greater than {@code msgId}, in id order. Messages that are removed
+     * during the call are replaced by later ones.
+     */
     List<MessageView> after(long msgId, int limit) {
         List<MessageView> views = new ArrayList<>();
         long from = msgId;

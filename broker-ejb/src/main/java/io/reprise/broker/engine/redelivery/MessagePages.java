@@ -5,11 +5,14 @@ import io.reprise.broker.engine.state.VpnState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The ids on an endpoint a page at a time, in their own order, whatever their priority. Pure; run between two entries. */
+/**
+ * Pages through an endpoint's message ids in id order, regardless of priority. Stateless; the committer runs it between
+ * two entries.
+ */
 final class MessagePages {
     private MessagePages() {}
 
-    /** Up to {@code limit} ids greater than {@code msgId}; fewer are the end. */
+    /** Returns up to {@code limit} ids greater than {@code msgId}. A shorter page is the last. */
     static List<Long> after(VpnState state, long endpointId, long msgId, int limit) {
         EndpointState endpoint = state.endpoint(endpointId);
         List<Long> ids = new ArrayList<>();

@@ -3,8 +3,8 @@ package io.reprise.broker.engine.redelivery;
 import io.reprise.broker.model.management.RetryObstacle;
 
 /**
- * What keeps a message from going back to where it died.
+ * The reason why a dead letter cannot be retried to its source endpoint.
  *
- * @param text for people: what is in the way there, and what would not be
+ * @param text an explanation for the administrator
  */
 public record Obstruction(RetryObstacle obstacle, String text) {}

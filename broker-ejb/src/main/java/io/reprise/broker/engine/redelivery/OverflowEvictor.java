@@ -24,9 +24,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Has the oldest messages go from endpoints that took new ones over their quota and discard old ones for it [spec 1.4, ADR 0009]: to
- * the dead message queue, or away if the endpoint names none. Messages in flight stay. Woken by the commit; besides, it looks at all
- * endpoints now and then, for what a restart left over and for dead message queues that have room again. One thread at a time.
+ * Evicts the oldest messages from endpoints that are over their quota and have the discard-old overflow policy (ADR 9).
+ * The messages are dead-lettered, or deleted if the endpoint names no dead message queue. Messages in flight are not
+ * evicted.
+ *
+ * <p>A commit triggers the eviction. A periodic run also checks all endpoints, for excess left by a restart and for
+ * dead message queues that have room again. Runs on one thread at a time.
  */
 public final class OverflowEvictor implements Duty {
     private static final System.Logger LOG = SafeLogger.of(OverflowEvictor.class);
@@ -45,14 +48,19 @@ public final class OverflowEvictor implements Duty {
     private record Conditions(
             EndpointConfig config, EndpointFigures backlog, int inFlight, int inDoubt, DeadLetterRoom room) {}
 
-    /** @param executor runs it when it is woken; may block for the database */
+    /**
+     * @param executor runs triggered evictions, which may block on the database
+     */
     public OverflowEvictor(VpnCore core, Executor executor, String name) {
         this.core = core;
         this.executor = executor;
         this.work = new SteadyDuty(name, this::evictWaiting);
     }
 
-    /** An endpoint is over its quota. The committer's thread: only hands over. */
+    /**
+     * Schedules an eviction for an endpoint that is over its quota. Called on the committer thread, so it does not
+     * block.
+     */
     public void wake(long endpointId) {
         waiting.add(endpointId);
         start();
@@ -118,7 +126,7 @@ public final class OverflowEvictor implements Duty {
         }
     }
 
-    /** Until the endpoint is within its quota, or nothing more can go. */
+    /** Evicts messages until the endpoint is within its quota, or no more can be evicted. */
     private void evict(long endpointId) {
         EndpointDispatch dispatch = core.dispatch().endpoint(endpointId);
         if (dispatch == null) {
@@ -139,7 +147,7 @@ public final class OverflowEvictor implements Duty {
                 : dispatch.durable().usedBytes() - settings.maxSpoolBytes();
     }
 
-    /** Whether any went. */
+    /** Evicts one batch, and returns whether any message was removed. */
     private boolean evictOldest(EndpointDispatch dispatch) {
         Conditions before = conditions(dispatch);
         List<MessageSlot> oldest = seizeOldest(dispatch, excessBytes(dispatch));
@@ -149,7 +157,7 @@ public final class OverflowEvictor implements Duty {
                         instanceof CommitOutcome.Stored stored)) {
             return false;
         }
-        // The room is an estimate. If it would have taken the oldest message, the next run tries again.
+        // The capacity is an estimate. If it should have been enough for the oldest message, the next run tries again.
         MessageSlot first = oldest.get(0);
         if (stored.messages() == 0 && !before.room().admits(first.sizeBytes(), first.dmqEligible())) {
             refused.put(before.config().id(), before);
@@ -157,7 +165,10 @@ public final class OverflowEvictor implements Duty {
         return stored.messages() > 0;
     }
 
-    /** As many as it takes. If the database is away they are given back; one that the log doesn't have is held [LOG.md L11]. */
+    /**
+     * Reserves enough of the oldest messages to cover the excess. A database failure cancels the reservations. A
+     * message that is missing from the log is held [LOG.md L11].
+     */
     private List<MessageSlot> seizeOldest(EndpointDispatch dispatch, long excessBytes) {
         List<Long> seized = new ArrayList<>();
         List<MessageSlot> slots = new ArrayList<>();

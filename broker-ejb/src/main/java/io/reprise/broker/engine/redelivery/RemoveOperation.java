@@ -10,8 +10,8 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import java.util.List;
 
 /**
- * A proposal to take messages off an endpoint, at most 1,000 an operation [LOG.md L19]. They were seized before; if it is
- * rejected they are free again, and only then: while its outcome is open nobody may get one.
+ * Removes up to 1,000 reserved messages from an endpoint [LOG.md L19]. The reservations are cancelled only if the
+ * operation is rejected. While its outcome is unknown, no consumer may receive the messages.
  */
 final class RemoveOperation extends Operation {
     private final EndpointDispatch seizedFrom;

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An administrator's wish to send dead messages back to where they died, at most 1,000 an operation. They were seized before;
- * those that can't go stay where they are and are free again.
+ * Retries up to 1,000 reserved dead letters to their source endpoints, at an administrator's request. Messages that
+ * cannot be moved stay, and become available again.
  */
 final class RetryOperation extends Operation {
     private final DeadLetters deadLetters;
     private final EndpointDispatch seizedFrom;
     private final List<DeadMessage> messages;
-    /** Those that could not go; written by the committer, before the operation is settled. */
+    /** The messages that could not be moved, by id. The committer writes it before the operation is settled. */
     private final Map<Long, Obstruction> left = new LinkedHashMap<>();
 
     RetryOperation(EndpointDispatch seizedFrom, List<DeadMessage> messages, VpnCore core) {
@@ -32,7 +32,7 @@ final class RetryOperation extends Operation {
         this.messages = messages;
     }
 
-    /** Returns why messages stayed; valid once the operation is stored. */
+    /** Returns the reasons why messages were not moved. Valid once the operation is stored. */
     Collection<Obstruction> obstructions() {
         return left.values();
     }
@@ -53,7 +53,6 @@ final class RetryOperation extends Operation {
         }
     }
 
-    /** Dead messages go home. */
     @Override
     protected boolean decide(Draft draft) {
         int moved = 0;

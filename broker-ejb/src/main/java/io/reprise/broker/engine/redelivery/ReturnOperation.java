@@ -13,8 +13,8 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 
 /**
- * A delivery ends without an acknowledgement: its attempt failed and counts, or the application never saw it and its mark is
- * taken back. Then the message is offered again, or it has died.
+ * Ends a delivery without an acknowledgement. Either the attempt failed and is counted, or the application never saw
+ * the message and its presented mark is cleared. The message is then redelivered or dead-lettered.
  */
 final class ReturnOperation extends Operation {
     private final DeadLetters deadLetters;
@@ -42,12 +42,15 @@ final class ReturnOperation extends Operation {
         }
     }
 
-    /** An attempt failed, or was none after all. The one that used up what is allowed is the message's last [spec 4.3]. */
+    /**
+     * Counts the attempt or clears the mark, and dead-letters the message if it was rejected or has reached the
+     * delivery limit.
+     */
     @Override
     protected boolean decide(Draft draft) {
 
         AckRef ref = delivery.ref();
-        // Of a message that came back after a replay, and is with somebody, the attempt that counts is that one.
+        // If the message returned after a replay and has been delivered again, only that newer attempt counts.
         boolean current = !delivery.isOvertaken();
         int died = 0;
         if (current && draft.isKept(ref)) {
@@ -64,7 +67,7 @@ final class ReturnOperation extends Operation {
                 count(draft);
             }
         } else if (current && draft.isKept(ref)) {
-            // From before a replay: it is nowhere now, but what it has been through counts if it comes back.
+            // A replay has set the message aside. Record the attempt anyway, because the message may be restored.
             draft.effect(
                     counts
                             ? new Counted(ref.endpointId(), ref.generation(), ref.msgId(), delivery.deliveryCount())

@@ -45,7 +45,7 @@ record ReturnPath(List<Long> endpointIds) {
         return source == null ? DELETED : source.id();
     }
 
-    /** Returns where a retry moves the message: the last endpoint that still exists, if any. */
+    /** Returns the target of a retry: the last endpoint on the path that still exists, if any. */
     @Nullable
     EndpointConfig next(EndpointDirectory directory) {
         for (int i = endpointIds.size() - 1; i >= 0; i--) {
@@ -57,7 +57,7 @@ record ReturnPath(List<Long> endpointIds) {
         return null;
     }
 
-    /** Returns what remains of the path after a retry to this endpoint. */
+    /** Returns the rest of the path after a retry to this endpoint. */
     List<Long> before(EndpointConfig next) {
         return List.copyOf(endpointIds.subList(0, endpointIds.lastIndexOf(next.id())));
     }

@@ -17,8 +17,8 @@ import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.List;
 
 /**
- * Takes what deliveries must have in the log, and puts it to the committer. Any thread; its parts are thread-safe, and the state is
- * only read by what the committer runs.
+ * Submits the delivery events that must be logged to the committer. Thread-safe; the state is read only by code that
+ * the committer runs.
  */
 public final class Settlements implements SettlementSink {
     private final VpnCore core;
@@ -66,7 +66,7 @@ public final class Settlements implements SettlementSink {
         core.listener().delivered(millis);
     }
 
-    /** Counts what was presented when an earlier core of this VPN ended, and not settled [LOG.md L24]. */
+    /** Counts an attempt for each delivery that was presented but unsettled when the VPN last stopped [LOG.md L24]. */
     public static PendingOutcome countUnsettled(VpnCore core) {
         return core.write(draft -> draft.state().endpoints().forEach(endpoint -> countUnsettled(endpoint, draft)));
     }

@@ -64,8 +64,8 @@ final class LogRepair {
     }
 
     /**
-     * The lost entry may have been a takeover, or may have created any endpoint; repeating either is harmless. Its message ids
-     * stay used.
+     * Returns the replacement for a damaged head. The lost entry may have been a takeover, or may have created any
+     * endpoint; repeating either is harmless. Its message ids stay used.
      */
     private EntryHead substitute(LogEntry entry) {
         List<Effect> effects = new ArrayList<>(List.of(new Opened(entry.epoch())));
@@ -79,7 +79,7 @@ final class LogRepair {
             correct(new EndpointDeleted(endpoint.id()));
             return;
         }
-        if (endpoint.replay().state().isRunning()) { // one of its steps may be lost
+        if (endpoint.replay().state().isRunning()) { // One of its steps may be lost.
             failedReplays.add(config.label());
             correct(new ReplayEnded(
                     endpoint.id(), endpoint.replay().generation(), ReplayFailure.FAILED, state.lastTimeMillis()));

@@ -29,7 +29,10 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
-/** What a VPN's replay log holds, for administrators [spec 2.1]. Thread-safe; an object's calls go to the core that serves then. */
+/**
+ * Lets administrators browse and trim a VPN's replay log; see docs/replay.md. Each call uses the VPN's current
+ * ownership epoch. Thread-safe.
+ */
 final class EngineReplayLog implements ReplayLogSpi {
     private static final int MAX_LIMIT = 1_000;
 
@@ -39,7 +42,7 @@ final class EngineReplayLog implements ReplayLogSpi {
         this.scope = scope;
     }
 
-    /** What a call works with: of the core that serves now. */
+    /** The objects that one call needs, all from the current ownership epoch. */
     private record Work(VpnCore core, long originBits, ReplayLogConfig config, LogReader reader) {}
 
     private Work work() {
@@ -106,7 +109,7 @@ final class EngineReplayLog implements ReplayLogSpi {
         });
     }
 
-    /** Whether there is room for more. */
+    /** Adds a page's messages up to the limit, and returns whether there is room for more. */
     private static boolean addAll(Page page, long originBits, int limit, List<LoggedMessage> messages) {
         for (MessageSlot slot : page.slots()) {
             if (messages.size() == limit) {
@@ -176,7 +179,7 @@ final class EngineReplayLog implements ReplayLogSpi {
         }
     }
 
-    /** Removes the oldest messages, which the committer chooses, and returns their number. */
+    /** Removes the oldest messages, and returns their number. The committer runs {@code selectCut} to choose them. */
     private static long trim(VpnCore core, Function<LoggedIndex, Cut> choice) {
         AtomicLong trimmed = new AtomicLong();
         core.write(draft -> trimmed.set(draft.trim(choice.apply(core.entries().logged()))))

@@ -19,15 +19,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the replay log by heads, page by page, whatever is trimmed meanwhile [spec 2.1]. Entries without logged messages are passed over
- * by the index, unread; a head that is damaged loses its own messages only [LOG.md L11]. Any thread; blocks for the database, and each
- * read is short [LOG.md L18].
+ * Reads the replay log page by page from entry heads, and tolerates concurrent trimming. The index lets it skip entries
+ * without logged messages. A corrupt head loses only its own messages [LOG.md L11]. Thread-safe. It blocks on the
+ * database, but each read is short [LOG.md L18].
  */
 public final class LogReader {
     private static final System.Logger LOG = SafeLogger.of(LogReader.class);
 
     private static final int ENTRIES_A_PAGE = 128;
-    /** No further head once so many bytes of them were read. */
+    /** A page ends once this many bytes of heads have been read. */
     private static final long HEAD_BYTES_A_PAGE = 256 << 10;
 
     private final VpnStore store;
@@ -39,21 +39,21 @@ public final class LogReader {
     }
 
     /**
-     * Some messages of the log.
+     * One page of logged messages.
      *
-     * @param slots in the order asked for; perhaps none, though there are more
-     * @param scannedThroughMsgId how far was looked, this id included: the next page goes on from it
-     * @param isLast whether nothing was left to look at
-     * @param lost the entries up to there whose head is damaged or missing
+     * @param slots in the requested order; may be empty even if more pages follow
+     * @param scannedThroughMsgId the last id scanned, from which the next page continues
+     * @param isLast whether the scan reached the end
+     * @param lost the scanned entries whose heads are corrupt or missing
      */
     public record Page(List<MessageSlot> slots, long scannedThroughMsgId, boolean isLast, List<LoggedEntry> lost) {}
 
     /**
-     * The next messages after an id and up to another, rising.
+     * Returns the next page of an id range, in ascending order.
      *
-     * @param msgId exclusive; it need not be in the log
-     * @param throughMsgId inclusive, and given already
-     * @throws io.reprise.broker.engine.store.StoreUnavailableException if the database is away
+     * @param msgId exclusive; need not be in the log
+     * @param throughMsgId inclusive; must already have been assigned
+     * @throws io.reprise.broker.engine.store.StoreUnavailableException if the database is unavailable
      */
     public Page after(long msgId, long throughMsgId) {
         List<LoggedEntry> entries = index.logged().entries(msgId, throughMsgId, ENTRIES_A_PAGE);
@@ -67,10 +67,10 @@ public final class LogReader {
     }
 
     /**
-     * The next messages before an id, falling.
+     * Returns the page before an id, in descending order.
      *
-     * @param msgId exclusive; it need not be in the log
-     * @throws io.reprise.broker.engine.store.StoreUnavailableException if the database is away
+     * @param msgId exclusive; need not be in the log
+     * @throws io.reprise.broker.engine.store.StoreUnavailableException if the database is unavailable
      */
     public Page before(long msgId) {
         List<LoggedEntry> entries = index.logged().entriesBelow(msgId, ENTRIES_A_PAGE);
@@ -82,26 +82,32 @@ public final class LogReader {
         return new Page(read.slots(), scanned, isLast, read.lost());
     }
 
-    /** From which id on the log's messages were taken in at this time or later; 0 if none was. At once, by the index. */
+    /**
+     * Returns the id from which logged messages were spooled at or after this time, or 0 if there is none. Uses only
+     * the in-memory index.
+     */
     public long firstMsgIdAtOrAfter(long timeMillis) {
         return index.logged().firstMsgIdAtOrAfter(timeMillis);
     }
 
-    /** How many messages the log holds in a range; of the entries that it cuts all are counted. At once, by the index. */
+    /**
+     * Counts the logged messages in a range. An entry that is partly in the range counts in full. Uses only the
+     * in-memory index.
+     */
     public long count(long fromMsgIdExclusive, long throughMsgId) {
         return index.logged().count(fromMsgIdExclusive, throughMsgId);
     }
 
-    /** Whether the log holds a message; asks the database only if its entry is logged in part. */
+    /** Returns whether the replay log holds a message. Reads the database only if its entry is partly logged. */
     public boolean isLogged(long msgId) {
         List<LoggedEntry> entry = index.logged().entries(msgId - 1, msgId, 1);
         return !entry.isEmpty() && (entry.get(0).isLoggedWhole() || slot(msgId) != null);
     }
 
     /**
-     * A message of the log; null if the log does not hold it.
+     * Returns a logged message's slot, or null if the replay log does not hold it.
      *
-     * @throws io.reprise.broker.engine.store.StoreUnavailableException if the database is away
+     * @throws io.reprise.broker.engine.store.StoreUnavailableException if the database is unavailable
      */
     public @Nullable MessageSlot slot(long msgId) {
         for (MessageSlot slot :
@@ -114,11 +120,11 @@ public final class LogReader {
     }
 
     /**
-     * What of the log lies before a message: whole entries, and a part of the one that the message cuts, which is read now.
+     * Prepares to trim everything before a message. If the message is inside an entry, that entry's head is read now.
      *
-     * @param msgId exclusive; it need not be in the log
-     * @return chooses it when it is to be trimmed, at once
-     * @throws io.reprise.broker.engine.store.StoreUnavailableException if the database is away
+     * @param msgId exclusive; need not be in the log
+     * @return a function that computes the cut at the time of trimming, without blocking
+     * @throws io.reprise.broker.engine.store.StoreUnavailableException if the database is unavailable
      */
     public Function<LoggedIndex, Cut> cutBefore(long msgId) {
         List<LoggedEntry> entries = index.logged().entries(msgId - 1, msgId, 1);
@@ -129,7 +135,7 @@ public final class LogReader {
         List<MessageSlot> slots = read(entries).slots();
         List<MessageSlot> part =
                 slots.stream().filter(slot -> slot.msgId() < msgId).toList();
-        // Up to right before the next that stays, so that the log begins with that.
+        // Trim up to just before the first remaining message, so that the log starts with it.
         long throughMsgId = part.size() == slots.size()
                 ? entries.get(0).lastMsgId()
                 : slots.get(part.size()).msgId() - 1;
@@ -152,14 +158,14 @@ public final class LogReader {
     }
 
     /**
-     * What was read of some entries.
+     * The result of reading heads.
      *
-     * @param entries how many of them were looked at, from the first
-     * @param slots their logged messages, rising
+     * @param entries the number of entries examined, counted from the first
+     * @param slots their logged messages, in the order of the entries
      */
     private record Read(int entries, List<MessageSlot> slots, List<LoggedEntry> lost) {}
 
-    /** Reads as many of the entries as a page has room for. */
+    /** Reads the heads of as many entries as fit in a page. */
     private Read read(List<LoggedEntry> entries) {
         Map<Long, LogEntry> heads = new HashMap<>();
         List<Long> commitNos = entries.stream().map(LoggedEntry::commitNo).toList();
@@ -179,7 +185,7 @@ public final class LogReader {
         return new Read(looked, slots, lost);
     }
 
-    /** Adds what the log holds of an entry. Returns false if its messages are lost. */
+    /** Adds an entry's logged messages to {@code slots}. Returns false if they are lost. */
     private boolean collect(LoggedEntry entry, @Nullable LogEntry head, long trimmed, List<MessageSlot> slots) {
         if (entry.lastMsgId() <= trimmed) {
             return true;
@@ -193,7 +199,7 @@ public final class LogReader {
                         slots.add(slot);
                     }
                 }
-                return !directory.isEmpty(); // a log repair leaves it empty
+                return !directory.isEmpty(); // A log repair leaves it empty.
             } catch (MalformedWireException e) {
                 fault = "is damaged: " + e.getMessage();
             }

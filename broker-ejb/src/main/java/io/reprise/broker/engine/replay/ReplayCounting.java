@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Counts what a replay would do [spec 2.2]. One thread; reads all heads of the log. */
+/** Computes the preview of a replay by reading every head in the replay log. Not thread-safe. */
 public final class ReplayCounting {
     private final VpnCore core;
     private final LogReader log;
@@ -22,7 +22,7 @@ public final class ReplayCounting {
         this.locator = locator;
     }
 
-    /** The counts; what is published or acknowledged meanwhile may or may not be in them. */
+    /** Returns the counts. They may or may not include messages that are published or acknowledged during the call. */
     public ReplayPreview preview(EndpointConfig endpoint, ReplayOrder order, boolean topicFilterEnabled) {
         long lastMsgId = core.figures().lastMsgId();
         long throughMsgId = Math.min(order.throughMsgId(), lastMsgId);
@@ -58,7 +58,7 @@ public final class ReplayCounting {
                 .orElse(0L));
     }
 
-    /** How many of these are on the endpoint. */
+    /** Returns how many of these messages are on the endpoint. */
     private long onEndpoint(EndpointConfig endpoint, List<MessageSlot> slots) {
         return core.atBoundary(state -> {
             EndpointState on = state.endpoint(endpoint.id());

@@ -34,11 +34,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps of a replay, each one effect in the log [spec 2.4, LOG.md L21-L23]: its start, what is put on the endpoint, the join, the
- * end. A start is an entry of its own; of each endpoint an entry has one step. Decisions run on the committer's thread.
+ * Decides the steps of a replay, each of which is an effect in the log: the start, each batch of copies, the join with
+ * the held-back messages, and the end [LOG.md L21-L23]. A start has an entry to itself, and an entry has at most one
+ * step per endpoint. Decisions run on the committer thread.
  */
 final class ReplayDecider {
-    /** The most that one copy adds to an entry: its id, lane, expiry and share of a horizon. */
+    /** The maximum bytes that one copy adds to an entry: its id, lane, expiration time and share of a horizon. */
     private static final int COPY_BYTES = 24;
 
     private final VpnCore core;
@@ -124,7 +125,7 @@ final class ReplayDecider {
         return null;
     }
 
-    /** Proposes the next copies; the outcome says how many were placed. */
+    /** Submits the next batch of copies. The outcome has the number that were added. */
     PendingOutcome feed(ReplayFeed feed) {
         long delayed = feed.messages().stream()
                 .filter(message -> message.deliveryTimeMillis() != 0)
@@ -149,7 +150,7 @@ final class ReplayDecider {
             return true;
         }
         if (endpoint.settings().isLastValueQueue()) {
-            // What is published in the same entry would not know of the copy, nor the copy of it.
+            // Use a separate entry. A copy and a publish in the same entry would not replace each other.
             if (!draft.isBlank()) {
                 return false;
             }
@@ -201,7 +202,10 @@ final class ReplayDecider {
         }
     }
 
-    /** On a last-value queue the newest message stays: of these, of what is there, and once the replay joins, of what is held back. */
+    /**
+     * Keeps only the newest message on a last-value queue, among the new copies, the existing copies and, at the join,
+     * the held-back messages.
+     */
     private static void keepNewest(EndpointState on, boolean joins, Copies copies, Draft draft) {
         boolean newer = joins && on.heldBackMessages() > 0;
         copies.keepLast(newer ? 0 : 1);
@@ -215,7 +219,10 @@ final class ReplayDecider {
         }
     }
 
-    /** On a last-value queue the newest message stays, of what was set aside, what is held back, and what came after the join. */
+    /**
+     * Keeps only the newest message on a last-value queue, among the set-aside messages, the held-back ones and those
+     * published after the join.
+     */
     private static void keepNewestOfAll(EndpointState on, Draft draft) {
         List<AckRef> there = new ArrayList<>();
         for (int generation : on.publishedGenerations()) {
@@ -231,7 +238,7 @@ final class ReplayDecider {
         });
     }
 
-    /** Copies on the endpoint that nothing in the draft takes away. */
+    /** Counts the copies on the endpoint that the draft does not remove. */
     private static long remaining(EndpointState on, Draft draft) {
         int generation = on.replay().generation();
         long[] left = {0};
@@ -241,10 +248,10 @@ final class ReplayDecider {
         return left[0];
     }
 
-    /** A message of the log on the endpoint once more. */
+    /** A logged message that is added to the endpoint again. */
     private record Copy(long msgId, Placement placement, int sizeBytes, long deliveryTimeMillis) {}
 
-    /** What of a feed has a place. */
+    /** The messages of a batch that fit on the endpoint. */
     private static final class Copies {
         final EndpointConfig endpoint;
         private final EndpointSettings settings;
@@ -252,9 +259,9 @@ final class ReplayDecider {
         private final Draft draft;
         private final List<Copy> copies = new ArrayList<>();
         private long bytes;
-        /** All found a place so far. */
+        /** Whether every message so far has fitted. */
         boolean complete = true;
-        /** One never will. */
+        /** Whether a message can never fit. */
         boolean rejected;
 
         Copies(EndpointConfig endpoint, EndpointState on, Draft draft) {
@@ -264,7 +271,7 @@ final class ReplayDecider {
             this.draft = draft;
         }
 
-        /** False if it has no place now. */
+        /** Adds a copy. Returns false if it does not fit now. */
         boolean add(MessageSlot message) {
             long quota = settings.isLastValueQueue() ? Long.MAX_VALUE : settings.maxSpoolBytes();
             rejected = message.sizeBytes() > settings.maxMsgSizeBytes() || message.sizeBytes() > quota;
@@ -277,7 +284,7 @@ final class ReplayDecider {
             return complete;
         }
 
-        /** Its time to live counts anew from now [spec 2.5]. */
+        /** The copy's time to live starts again now. */
         private Placement placement(MessageSlot message) {
             return Admission.placement(
                     endpoint,
@@ -287,7 +294,7 @@ final class ReplayDecider {
                     draft.nowMillis());
         }
 
-        /** Up to where it came, if it did not come to the end. */
+        /** Returns the new cursor when only part of the batch fitted. */
         long cursor(long fromMsgId) {
             return copies.isEmpty() ? fromMsgId : copies.get(copies.size() - 1).msgId();
         }
@@ -301,7 +308,7 @@ final class ReplayDecider {
             bytes = copies.stream().mapToLong(Copy::sizeBytes).sum();
         }
 
-        /** A copy waits for its sender's delivery time. */
+        /** Delays the copies whose delivery time is still in the future. */
         void delay(int generation) {
             for (Copy copy : copies) {
                 if (copy.deliveryTimeMillis() > draft.nowMillis()) {
@@ -325,7 +332,7 @@ final class ReplayDecider {
         }
     }
 
-    /** Ends a replay; generation 0 means the running one. Completion ({@code NONE}) is refused while copies are left. */
+    /** Ends a replay; generation 0 means the running one. Completion ({@code NONE}) is rejected while copies remain. */
     PendingOutcome end(long endpointId, int generation, ReplayFailure failure) {
         return core.decide(0, (operation, draft) -> end(endpointId, generation, failure, operation, draft));
     }

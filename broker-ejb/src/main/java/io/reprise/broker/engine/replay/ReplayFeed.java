@@ -5,14 +5,14 @@ import io.reprise.broker.engine.state.LoggedIndex.LoggedEntry;
 import java.util.List;
 
 /**
- * What a replay has found in the log, from where it stood.
+ * The messages that a replay found in one scan of the log.
  *
- * @param endpointId where it goes
- * @param generation which replay it is
- * @param fromMsgId where it stood
- * @param throughMsgId up to where it has looked
- * @param messages those that it selects, rising; at most {@link #MAX_MESSAGES}
- * @param lost the unreadable entries that it came across
+ * @param endpointId the endpoint being replayed
+ * @param generation identifies the replay
+ * @param fromMsgId the cursor before the scan
+ * @param throughMsgId the last id scanned
+ * @param messages the selected messages in ascending order; at most {@link #MAX_MESSAGES}
+ * @param lost the unreadable entries in the scanned range
  */
 public record ReplayFeed(
         long endpointId,
@@ -21,6 +21,6 @@ public record ReplayFeed(
         long throughMsgId,
         List<MessageSlot> messages,
         List<LoggedEntry> lost) {
-    /** So many at most are put on an endpoint in one entry. */
+    /** The maximum number of copies that one entry adds to an endpoint. */
     public static final int MAX_MESSAGES = 5_000;
 }

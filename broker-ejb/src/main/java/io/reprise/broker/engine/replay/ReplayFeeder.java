@@ -18,18 +18,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the log ahead of one endpoint's replay and proposes what comes next, as far as the endpoint has room for it [spec 2.4, LOG.md
- * L23]. It holds nothing that counts: where the replay stands is in the log. One thread at a time.
+ * Reads the log for one endpoint's replay, and proposes as many copies as the endpoint has room for [LOG.md L23]. It
+ * has no durable state, because the replay's progress is in the log. Runs on one thread at a time.
  */
 final class ReplayFeeder {
 
     /** How long a replay may be blocked before it raises an alarm. */
     private static final Duration BLOCKED = Duration.ofSeconds(10);
 
-    /** The same while it waits for consumers, which may only be slow. */
+    /** How long a replay may wait for consumers, which may only be slow, before it raises an alarm. */
     private static final Duration SLOW = Duration.ofSeconds(60);
 
-    /** After so many pages without a match what was looked at is noted, so that a restart need not do it again. */
+    /**
+     * The maximum pages per scan. The cursor is then stored even without a match, so that a restart need not repeat the
+     * scan.
+     */
     private static final int PAGES_A_FEED = 64;
 
     private final VpnCore core;
@@ -44,7 +47,10 @@ final class ReplayFeeder {
     /** The size of the next message if the quota had no room for it, and otherwise 0. */
     private int refusedBytes;
 
-    /** The time that a pending timer is set for, or 0. The timer resets it, because it may go off before the clock shows that time. */
+    /**
+     * The time that a pending timer is set for, or 0. The timer resets it, because it may fire before the clock shows
+     * that time.
+     */
     private volatile long timerMillis;
 
     ReplayFeeder(VpnCore core, LogReader log, InstantSource clock, long endpointId) {
@@ -54,12 +60,12 @@ final class ReplayFeeder {
         this.endpointId = endpointId;
     }
 
-    /** The replay and its endpoint between two entries. */
+    /** The state of the replay and its endpoint, read between two entries. */
     private record Standing(EndpointReplay replay, long copies, long sizeBytes, long trimmedThroughMsgId) {
         static final Standing NONE = new Standing(EndpointReplay.NONE, 0, 0, 0);
     }
 
-    /** What one look at the log found. */
+    /** The result of one scan of the log. */
     private record Found(List<MessageSlot> messages, long throughMsgId, List<LoggedEntry> lost) {}
 
     /**
@@ -188,7 +194,7 @@ final class ReplayFeeder {
         return !(outcome instanceof CommitOutcome.Unknown);
     }
 
-    /** Finds up to {@code most} messages, and stops at the first one that exceeds {@code freeBytes}. */
+    /** Finds up to {@code maxMessages} messages, and stops at the first one that exceeds {@code freeBytes}. */
     private Found look(EndpointReplay replay, int most, long freeBytes) {
         ReplaySelection selection = new ReplaySelection(
                 core,

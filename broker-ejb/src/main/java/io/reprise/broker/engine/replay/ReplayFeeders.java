@@ -12,9 +12,9 @@ import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
 /**
- * Keeps the running replays of a VPN going: each endpoint's {@link ReplayFeeder} works when it is woken, one thread at a time. Woken by
- * the commits that make room or change something, by consumers that come and go, and now and then for all, which also resumes what ran
- * before a restart. Any thread.
+ * Drives a VPN's running replays. Each endpoint's {@link ReplayFeeder} runs when it is woken, on one thread at a time.
+ * Commits that free room or change the replay wake it, as do consumers that bind or unbind. A periodic run wakes all
+ * feeders, which also resumes replays after a restart. Thread-safe.
  */
 public final class ReplayFeeders implements Duty {
     private final VpnCore core;
@@ -22,14 +22,16 @@ public final class ReplayFeeders implements Duty {
     private final Executor executor;
     private final Map<Long, SerialWork> feeders = new ConcurrentHashMap<>();
 
-    /** @param executor where feeders work; they block for the database */
+    /**
+     * @param executor runs the feeders, which block on the database
+     */
     ReplayFeeders(VpnCore core, Executor executor) {
         this.core = core;
         this.log = new LogReader(core.store(), core.entries());
         this.executor = executor;
     }
 
-    /** An endpoint's replay may go on, or has changed. Only hands over. */
+    /** Schedules an endpoint's feeder, because its replay can continue or has changed. Does not block. */
     public void wake(long endpointId) {
         feeders.computeIfAbsent(endpointId, this::feeder).signal();
     }

@@ -17,14 +17,16 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Finds where in the log a replay begins and ends [spec 2.2], or why it can't. Any thread; blocks for the database. */
+/** Validates a replay request, and resolves it to a range of message ids. Thread-safe. May block on the database. */
 public final class ReplayLocator {
     private final LogReader log;
     private final long originBits;
     private final InstantSource clock;
     private final LongSupplier lastMsgId;
 
-    /** @param lastMsgId the last id given, at once */
+    /**
+     * @param lastMsgId supplies the last assigned message id without blocking
+     */
     public ReplayLocator(LogReader log, long originBits, InstantSource clock, LongSupplier lastMsgId) {
         this.log = log;
         this.originBits = originBits;
@@ -33,12 +35,12 @@ public final class ReplayLocator {
     }
 
     /**
-     * Finds it.
+     * Resolves a request to a range.
      *
-     * @param config of the replay log; null if there is none
-     * @param replayId names a client's request; empty for an administrator's
-     * @throws BrokerException {@code REPLAY_TEMPORARY_ENDPOINT}, {@code REPLAY_DISABLED}, {@code REPLAY_START_TIME_NOT_AVAILABLE}, {@code REPLAY_START_MESSAGE_UNAVAILABLE},
-     *     {@code INVALID_PARAMETER}
+     * @param config the replay log's configuration; null if there is none
+     * @param replayId the id of a client's request; empty for an administrator's
+     * @throws BrokerException {@code REPLAY_TEMPORARY_ENDPOINT}, {@code REPLAY_DISABLED}, {@code
+     *     REPLAY_START_TIME_NOT_AVAILABLE}, {@code REPLAY_START_MESSAGE_UNAVAILABLE} or {@code INVALID_PARAMETER}
      */
     public ReplayOrder locate(
             @Nullable ReplayLogConfig config, EndpointConfig endpoint, String replayId, ReplayRequest request) {
@@ -87,9 +89,10 @@ public final class ReplayLocator {
     }
 
     /**
-     * A message of the log.
+     * Returns the slot of a logged message.
      *
-     * @throws BrokerException {@code INVALID_PARAMETER} for an id of another VPN, {@code REPLAY_START_MESSAGE_UNAVAILABLE}
+     * @throws BrokerException {@code INVALID_PARAMETER} for an id of another VPN, or {@code
+     *     REPLAY_START_MESSAGE_UNAVAILABLE}
      */
     public MessageSlot logged(ReplicationGroupMsgId id) {
         MessageSlot slot = log.slot(own("copy from the replay log", id));
@@ -130,7 +133,7 @@ public final class ReplayLocator {
         return id.msgId();
     }
 
-    /** The id before the first message taken in at that time or later. */
+    /** Returns the id before the first message that was spooled at or after the time. */
     private long before(String what, ReplayLogConfig config, Instant time) {
         long millis = time.toEpochMilli();
         if (millis < config.createdMillis() || millis > clock.millis()) {
@@ -141,7 +144,7 @@ public final class ReplayLocator {
                     "from " + Instant.ofEpochMilli(config.createdMillis()) + ", when " + config.label()
                             + " was created, to now");
         }
-        // Asked for first: what comes meanwhile comes after it.
+        // Read the last id first, so that a message committed in between falls after it.
         long last = lastMsgId.getAsLong();
         long first = log.firstMsgIdAtOrAfter(millis);
         return first == 0 ? last : first - 1;
@@ -161,9 +164,9 @@ public final class ReplayLocator {
     }
 
     /**
-     * What a range holds.
+     * Describes the logged messages in a range.
      *
-     * @param throughMsgId at most the last id given
+     * @param throughMsgId at most the last assigned id
      */
     public ReplayRange range(long fromMsgId, long throughMsgId) {
         long from = fromMsgId;

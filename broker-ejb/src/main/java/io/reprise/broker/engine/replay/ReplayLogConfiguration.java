@@ -57,7 +57,7 @@ final class ReplayLogConfiguration implements ReplayLogAdministration {
         commit(steps -> steps.delete(name, expectedVersion));
     }
 
-    /** What is in the log stays: a filter is about what is published from now on [spec 2.1]. */
+    /** A filter affects only future publishes, not the messages that are already logged. */
     @Override
     public void addReplayLogFilter(String name, TopicFilter filter) {
         commit(steps -> steps.addFilter(name, filter));

@@ -3,14 +3,15 @@ package io.reprise.broker.engine.replay;
 import java.util.OptionalLong;
 
 /**
- * What the committer is asked to replay, with its place in the log found already.
+ * A replay request resolved to message ids, ready for the committer.
  *
- * @param endpointId where to
- * @param replayId names a client's request; empty for an administrator's
- * @param fromMsgId it begins after this message
- * @param startMsgId the message it is to begin after, which must still be in the log; empty for another kind of start
- * @param throughMsgId it ends with this message, or with the last one there is if that comes first
- * @param ratePerSecond at most; 0 = no limit
+ * @param endpointId the endpoint to replay to
+ * @param replayId the id of a client's request; empty for an administrator's
+ * @param fromMsgId the start of the range, exclusive
+ * @param startMsgId the message after which the replay must start, which must still be in the log; empty for other
+ *     kinds of start
+ * @param throughMsgId the end of the range, inclusive; the committer limits it to the last assigned id
+ * @param ratePerSecond the maximum rate; 0 means unlimited
  */
 public record ReplayOrder(
         long endpointId,

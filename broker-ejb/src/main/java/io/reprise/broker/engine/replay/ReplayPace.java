@@ -3,8 +3,8 @@ package io.reprise.broker.engine.replay;
 import io.reprise.broker.engine.state.EndpointReplay;
 
 /**
- * Limits the rate of one replay. Neither unused time nor copies that nobody has taken accumulate beyond a fraction of a second, so a
- * pause is not followed by a burst. Not thread-safe.
+ * Limits the rate of one replay. Neither unused time nor undelivered copies accumulate beyond a fraction of a second,
+ * so a pause is not followed by a burst. Not thread-safe.
  */
 final class ReplayPace {
     private final int ratePerSecond;
@@ -35,7 +35,7 @@ final class ReplayPace {
         return (int) Math.floor((nowMillis - dueMillis) / intervalMillis) + 1;
     }
 
-    /** Returns when the next copy may be added, in milliseconds of the epoch. */
+    /** Returns when the next copy may be added, in epoch milliseconds. */
     long dueMillis() {
         return (long) Math.ceil(dueMillis);
     }

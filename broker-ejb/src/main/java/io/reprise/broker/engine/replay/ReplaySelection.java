@@ -13,7 +13,7 @@ import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Which messages of the log a replay of an endpoint selects: by topic, and by the endpoint's own selector, if it has one [spec 4.1]. */
+/** Selects the logged messages for an endpoint's replay: by topic, and by the endpoint's selector if it has one. */
 final class ReplaySelection {
     private static final System.Logger LOG = SafeLogger.of(ReplaySelection.class);
 
@@ -21,22 +21,27 @@ final class ReplaySelection {
 
     private final VpnCore core;
     private final @Nullable EndpointConfig endpoint;
-    /** A table of one endpoint: it answers in the same time however many filters there are. */
+    /** A routing table with a single endpoint, so that matching time does not depend on the number of filters. */
     private final RoutingTable filters = new RoutingTable();
 
-    /** @param endpoint null if it is gone */
+    /**
+     * @param endpoint null if it has been deleted
+     */
     ReplaySelection(VpnCore core, @Nullable EndpointConfig endpoint, List<TopicFilter> filters) {
         this.core = core;
         this.endpoint = endpoint;
         this.filters.addTopicEndpoint(THE_ENDPOINT, filters);
     }
 
-    /** Reads the message only if there is a selector; blocks for the database then. */
+    /**
+     * Returns whether the replay includes a message. Reads the message, and blocks on the database, only if there is a
+     * selector.
+     */
     boolean selects(MessageSlot slot) {
         return !filters.match(TopicName.of(slot.topic())).isEmpty() && isKept(slot);
     }
 
-    /** One that can't be read is for its consumer to find out about. */
+    /** An unreadable message counts as a match, so that delivery reports the damage. */
     private boolean isKept(MessageSlot slot) {
         EndpointConfig on = endpoint;
         if (on == null || on.settings().selector().isBlank()) {

@@ -53,7 +53,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
         return new ReplayLogConfiguration(administrator(caller, "using the replay log"));
     }
 
-    /** What a call works with: of the core that serves now. */
+    /** The objects that one call needs, all from the current ownership epoch. */
     private record Work(VpnCore core, LogReader log, ReplayLocator locator) {}
 
     private Work work(Caller caller) {
@@ -104,7 +104,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
                     "'" + replayId + "'",
                     "1–" + MAX_REPLAY_ID + " characters that identify a repeated request");
         }
-        // An accepted one does nothing, whatever has become of its start since.
+        // A replay id that was accepted before is ignored, even if that replay failed.
         return wasStarted(caller, kind, endpointName, replayId)
                 ? Optional.empty()
                 : start(work(caller), endpoint, replayId, request);
@@ -148,7 +148,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
         outcome.orThrow();
     }
 
-    /** What the last entry left of an endpoint's replay. */
+    /** Returns the endpoint's replay state as of the last committed entry. */
     private static EndpointFigures standing(VpnCore core, EndpointConfig endpoint) {
         EndpointDispatch dispatch = core.dispatch().endpoint(endpoint.id());
         return dispatch == null ? EndpointFigures.NONE : dispatch.durable();
@@ -183,7 +183,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
                 standing.replaySkippedMessages());
     }
 
-    /** As if what is left took as long, message by message, as what is done. */
+    /** Estimates the end from the average time per message so far. */
     private long estimatedEndMillis(Work work, EndpointReplay replay, long remaining) {
         long done =
                 replay.state() == ReplayState.ACTIVE ? work.log().count(replay.fromMsgId(), replay.cursorMsgId()) : 0;

@@ -33,8 +33,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What storing messages takes, alone or in a branch: planning, the refusal of what can't be stored, and the slots [spec 1.5]. The
- * committer's.
+ * The steps that plain and XA publishes share: routing, rejecting messages that cannot be stored, and building their
+ * slots. Used only by the committer thread.
  */
 final class Acceptance {
     private final VpnState state;
@@ -55,10 +55,11 @@ final class Acceptance {
     }
 
     /**
-     * What was planned of an operation.
+     * The result of planning an operation.
      *
-     * @param isDecided false if it can't be decided before this draft is on disk, and nothing was done
-     * @param accepted its messages; null if it is not to be stored now: it was refused and told, or waits for room in the replay log
+     * @param isDecided false if the operation must wait until the current draft is stored; nothing was changed
+     * @param accepted the decision for each message; null if nothing is stored now, because the operation was rejected,
+     *     parked or deferred
      */
     record Plan(boolean isDecided, @Nullable List<Planned> accepted) {
         private static final Plan AWAY = new Plan(true, null);
@@ -66,10 +67,10 @@ final class Acceptance {
     }
 
     /**
-     * Plans the messages of an operation.
+     * Routes and admits the messages of an operation.
      *
-     * @param right by which they are published
-     * @param acks what it takes off endpoints
+     * @param right the permission under which they are published
+     * @param acks the messages that the operation removes from endpoints
      */
     Plan plan(Operation operation, PublishRight right, List<EncodedMessage> messages, List<AckRef> acks, Draft draft) {
         Rejected denied = denied(right, messages);
@@ -98,12 +99,14 @@ final class Acceptance {
         return null;
     }
 
-    /** Whether a direct message has to wait for a publish on its subject that waits for room; then it does. */
+    /** Parks a direct message if a publish on its subject is already parked, and returns whether it did. */
     boolean waitsBehindParked(FollowOperation follow) {
         return parked.parkIfBehind(follow, follow.subject());
     }
 
-    /** Plans a direct message: where there is no room it goes without, and nobody is told [spec 1.5]. */
+    /**
+     * Plans the promotion of a direct message. Endpoints without room are skipped, and the publisher is not notified.
+     */
     Plan planPromotion(PromoteOperation promote, Draft draft) {
         List<Planned> planned = planner.plan(PublishRight.UNBOUND.username(), promote.message(), List.of(), draft);
         Planned only = planned.get(0);
@@ -171,7 +174,7 @@ final class Acceptance {
         return operation.entryBytes() + Draft.placementBytes(placements) + Draft.delayBytes(delays);
     }
 
-    /** On how many endpoints it waits. */
+    /** Counts the endpoints on which the message's first delivery is delayed. */
     private long delays(Planned.Accepted accepted, Draft draft) {
         long deliveryTimeMillis = accepted.message().message().deliveryTimeMillis();
         long delays = 0;
@@ -185,7 +188,7 @@ final class Acceptance {
         return delays;
     }
 
-    /** The slot of an accepted message, its bytes in the draft; it has no id yet. */
+    /** Builds an accepted message's slot, without an id, and appends its body to the draft. */
     MessageSlot template(Planned.Accepted accepted, Draft draft) {
         EncodedMessage encoded = accepted.message();
         Message message = encoded.message();
@@ -208,7 +211,10 @@ final class Acceptance {
                 null);
     }
 
-    /** Whether anybody may read its content: what is published to a subject is there for live subscribers, whoever else attracts it. */
+    /**
+     * Returns whether the body must be stored. A topic message always needs it for live subscribers, even if no
+     * endpoint matches.
+     */
     private static boolean isRead(Message message, List<Placement> placements, boolean logged) {
         return logged || !placements.isEmpty() || !message.topic().isQueueTopic();
     }
@@ -220,7 +226,7 @@ final class Acceptance {
                 : new BodyLocation(upload, encoded.uploadOffset(), encoded.content().length, encoded.crc32c());
     }
 
-    /** Gives a message its id and its places. */
+    /** Assigns the message's id, and places it on its endpoints. */
     MessageSlot place(MessageSlot template, Draft draft) {
         MessageSlot slot = LastValue.place(template, state, directory, draft);
         for (Placement placement : slot.placements()) {
@@ -231,7 +237,10 @@ final class Acceptance {
         return slot;
     }
 
-    /** Those acknowledgements that have an effect; a void one succeeds without [spec 2.4]. */
+    /**
+     * Returns the acknowledgements that change the state. A void one, such as from before a replay, succeeds without
+     * effect.
+     */
     List<AckRef> acknowledgeable(List<EngineDelivery> deliveries, Draft draft) {
         if (deliveries.isEmpty()) {
             return List.of();

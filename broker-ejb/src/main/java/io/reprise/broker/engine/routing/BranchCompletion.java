@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The second phase of a branch.
+ * A request to commit or roll back a prepared XA branch.
  *
  * @param bodies for a commit, the bodies of the branch's messages [LOG.md L26]
  * @param heuristic the outcome to keep, if an administrator made the decision

@@ -34,7 +34,7 @@ import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Prepares branches and decides them [LOG.md L26]. The committer's. */
+/** Prepares, commits and rolls back XA branches [LOG.md L26]. Used only by the committer thread. */
 final class BranchDecider {
     private final VpnState state;
     private final Acceptance acceptance;
@@ -58,7 +58,7 @@ final class BranchDecider {
         return recent;
     }
 
-    /** False if it can't be decided before this draft is on disk. */
+    /** Prepares a branch. Returns false if that must wait for the next entry. */
     boolean prepare(PrepareOperation prepare, Draft draft) {
         if (draft.touchesBranch(prepare.branch())) {
             return false;
@@ -101,7 +101,7 @@ final class BranchDecider {
         return true;
     }
 
-    /** False if it can't be decided before this draft is on disk. */
+    /** Commits or rolls back a branch. Returns false if that must wait for the next entry. */
     boolean decide(BranchCompletion decide, Operation operation, Draft draft) {
         if (draft.touchesBranch(decide.branch())) {
             return false;
@@ -174,8 +174,8 @@ final class BranchDecider {
     }
 
     /**
-     * A prepared message with the places that still exist; limits were admitted at prepare [LOG.md L26]. The replay log takes what it
-     * promised, unless it was deleted since, or made so small that it can't.
+     * Builds the slot of a prepared message for the endpoints that still exist. Limits were already checked at prepare
+     * [LOG.md L26]. The replay log honours its reservation, unless it has since been deleted or made too small.
      */
     private MessageSlot committedTemplate(MessageSlot prepared, BranchBody body, Draft draft) {
         List<Placement> placements = new ArrayList<>(prepared.placements());

@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The topic endpoints behind durable subscriptions: made when first subscribed to, made anew when subscribed to for another topic or
- * with another selector,
- * deleted by unsubscribing [JMS 3.1 §8.3.3]. An administrator's endpoint of the right name serves as well. Thread-safe.
+ * Manages the topic endpoints of durable subscriptions [JMS 3.1 §8.3.3]. An endpoint is created by the first subscribe,
+ * recreated when the topic or selector changes, and deleted by unsubscribing. An endpoint that an administrator created
+ * under the same name is used as well. Thread-safe.
  */
 final class DurableSubscriptions {
     private static final Logger LOG = SafeLogger.of(DurableSubscriptions.class);
@@ -51,7 +51,7 @@ final class DurableSubscriptions {
         return view.get();
     }
 
-    /** Deletes a subscription that nobody consumes from. */
+    /** Deletes a subscription, which must have no consumers. */
     void unsubscribe(String endpointName) {
         if (find(endpointName).isEmpty()) {
             throw BrokerException.refused(
@@ -90,7 +90,7 @@ final class DurableSubscriptions {
         }
     }
 
-    /** Every check comes before the deletion, so that a refused request keeps the messages. */
+    /** Every check comes before the deletion, so that a rejected request keeps the messages. */
     private void recreate(EndpointView view, DurableSubscription request) {
         requireUnused(view.name());
         endpoints.requireSubscribe(request.topic());
@@ -129,7 +129,10 @@ final class DurableSubscriptions {
                 view.name());
     }
 
-    /** As if it were made anew: what it has kept goes, once the selector is known to be one. */
+    /**
+     * Changes the selector and purges the endpoint, which is equivalent to recreating it. An invalid selector fails
+     * before the purge.
+     */
     private void select(EndpointView view, String selector) {
         EndpointSettings selective = view.settings().with(EndpointAttributes.SELECTOR, selector);
         endpoints.changeEndpoint(EndpointKind.TOPIC_ENDPOINT, view.name(), selective, view.version());

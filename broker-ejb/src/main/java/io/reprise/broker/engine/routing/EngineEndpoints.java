@@ -72,7 +72,10 @@ final class EngineEndpoints implements EndpointsSpi {
                 .ifPresent(queue -> scope.access().requireDeadLetterTarget(scope.directory(), queue));
     }
 
-    /** By that and its topic a topic endpoint is another subscription. */
+    /**
+     * Returns whether the settings are equal, apart from a topic endpoint's selector. Like its topic, the selector
+     * belongs to the subscription.
+     */
     private static boolean differsBySelectorAlone(EndpointSettings there, EndpointSettings wanted) {
         return there.kind() == EndpointKind.TOPIC_ENDPOINT
                 ? there.with(EndpointAttributes.SELECTOR, wanted.selector()).equals(wanted)
@@ -184,7 +187,7 @@ final class EngineEndpoints implements EndpointsSpi {
         return endpoint;
     }
 
-    /** A temporary endpoint is its owners' alone [spec 1.4]. */
+    /** Temporary endpoints are managed only through the handles of their owners. */
     private static void refuseTemporary(EndpointKind kind, String name, String what) {
         if (EndpointName.isTemporary(name)) {
             throw BrokerException.refused(

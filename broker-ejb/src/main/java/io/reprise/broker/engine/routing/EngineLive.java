@@ -15,7 +15,10 @@ import io.reprise.broker.model.spi.LiveSpi;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.Optional;
 
-/** The live side of whoever serves the VPN now. Thread-safe; holds no state of its own. */
+/**
+ * Applies a caller's access rules to live operations, and passes them to the VPN's current ownership epoch. Stateless
+ * and thread-safe.
+ */
 final class EngineLive implements LiveSpi {
     private final CallScope scope;
     private final ClientTally client;

@@ -93,7 +93,7 @@ public final class EngineVpn implements VpnSpi {
                 .await();
     }
 
-    /** Puts a ready unit into a core. */
+    /** Submits an encoded unit, either to commit or to prepare it. */
     private interface Entrance {
         PendingOutcome put(Publishing publishing, EncodedUnit unit);
     }
@@ -150,7 +150,10 @@ public final class EngineVpn implements VpnSpi {
         }
     }
 
-    /** Refuses the whole unit if another consumer may have received one of its messages. Void acknowledgements are left out. */
+    /**
+     * Rejects the whole unit if another consumer may have received one of its messages. Void acknowledgements are left
+     * out.
+     */
     private PendingOutcome enter(
             WorkUnit unit, List<EncodedMessage> messages, PublishRight right, VpnEpoch epoch, Entrance entrance) {
         List<EngineDelivery> settling;

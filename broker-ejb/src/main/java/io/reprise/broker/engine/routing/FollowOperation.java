@@ -7,20 +7,20 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 
 /**
- * Keeps a direct message's place behind the publishes that were put in before it [LOG.md L28]: it changes nothing, and when it is settled
- * the entry they are in is told to the live side, or they were refused.
+ * Keeps a direct message behind the publishes that were queued before it [LOG.md L28]. It changes no state. By the time
+ * it is settled, those publishes have been reported to the live engine or rejected.
  */
 final class FollowOperation extends Operation {
     private final Acceptance acceptance;
     private final Message direct;
     private final Runnable then;
     private final Runnable lost;
-    /** The committer's. */
+    /** Used only by the committer thread. */
     private boolean hasHadItsTurn;
 
     /**
-     * @param then is run when it has had its turn
-     * @param lost is run if it never has: there is no room to wait, or the end comes
+     * @param onReady runs when the earlier publishes have been decided
+     * @param onLost runs instead if there is no room to wait, or the VPN stops first
      */
     FollowOperation(Message direct, Runnable then, Runnable lost, Acceptance acceptance, long timeoutMillis) {
         super(timeoutMillis);
@@ -44,7 +44,10 @@ final class FollowOperation extends Operation {
         (hasHadItsTurn ? then : lost).run();
     }
 
-    /** A direct message is told live after what is before it in the intake; behind a publish that waits for room in the log it waits too. */
+    /**
+     * Releases the direct message after the operations ahead of it in the intake. If one of them is parked until the
+     * replay log has room, this one is parked too.
+     */
     @Override
     protected boolean decide(Draft draft) {
         if (!acceptance.waitsBehindParked(this)) {

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.IntConsumer;
 
-/** Takes to the committer what the live side wants of the log. Any thread; its parts are thread-safe. */
+/** Submits the live engine's log operations to the committer. Thread-safe. */
 final class LiveOperations implements LiveStore {
     private final VpnCore core;
     private final Acceptance acceptance;
@@ -75,7 +75,7 @@ final class LiveOperations implements LiveStore {
         }
         boolean waits = core.directory().vpn().settings().promotionPolicy() == PromotionPolicy.BACKPRESSURE;
         if (!waits && !core.intake().mayPromote()) {
-            // A flood costs its publishers next to nothing.
+            // Discard before encoding, so that a flood of direct messages stays cheap for its publishers.
             core.counters().promotionDiscards.increment();
             client.promotionDiscarded();
             return;
@@ -105,7 +105,7 @@ final class LiveOperations implements LiveStore {
         return true;
     }
 
-    /** Until it is done, the next direct message goes behind it. */
+    /** Removes the subject only after the action, so that the next direct message cannot overtake this one. */
     private void inTurn(String subject, Runnable then) {
         try {
             then.run();

@@ -13,24 +13,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A unit's messages made ready for an entry on the publisher's thread: encoded, measured, and uploaded beforehand where they
- * are large together [LOG.md L3, L4].
+ * A unit's messages, prepared for an entry on the publisher's thread. They are encoded and measured, and uploaded first
+ * if their total size is large [LOG.md L3, L4].
  *
- * @param messages ready ones, in order
- * @param upload what was uploaded for them; null if nothing
+ * @param messages the encoded messages, in order
+ * @param upload their upload; null if there is none
  */
 record MessageEncoding(
         List<EncodedMessage> messages, @Nullable UploadRef upload) {
-    /** Past this the bodies go ahead as chunk rows [LOG.md L4]. */
+    /** Above this total size, the bodies are uploaded first as chunk rows [LOG.md L4]. */
     static final int UPLOAD_FROM_BYTES = 256 * 1024;
 
-    /** The largest message any endpoint may take [spec 1.2]. */
+    /** The largest message that any endpoint accepts. */
     private static final int MAX_MESSAGE_BYTES = 30_000_000;
 
     /**
-     * Encodes.
+     * Encodes the messages.
      *
-     * @throws BrokerException if one is direct, or too big for any endpoint or for the database; then nothing has happened
+     * @throws BrokerException if a message is direct, or too large for any endpoint or for the database; nothing is
+     *     then stored
      */
     static MessageEncoding of(List<Message> messages, VpnStore store) {
         List<EncodedMessage> encoded = new ArrayList<>(messages.size());
@@ -49,7 +50,10 @@ record MessageEncoding(
         return result;
     }
 
-    /** The store would refuse it too, but together with everything else in the same entry [LOG.md L9]. */
+    /**
+     * Rejects a persistent message while the database's settings are unsafe. The store would reject it too, but along
+     * with the rest of its entry [LOG.md L9].
+     */
     private static void requireDurable(Message message, VpnStore store) {
         String unsafe = store.status().unsafeSettings();
         if (!unsafe.isEmpty() && message.deliveryMode() == DeliveryMode.PERSISTENT) {

@@ -15,11 +15,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bodies of a prepared branch, read from its prepare's entry on the caller's thread for the commit's own [LOG.md L26].
- * Large ones are uploaded anew, since the prepare's uploads go with its entry.
+ * The bodies of a prepared branch. The caller's thread reads them from the prepare entry, so that they can be copied
+ * into the commit entry [LOG.md L26]. Large bodies are uploaded again, because the prepare's uploads are deleted with
+ * its entry.
  *
  * @param bodies in the order of the branch's messages
- * @param upload what was uploaded for them; null if nothing
+ * @param upload their new upload; null if there is none
  */
 record PreparedBodies(List<BranchBody> bodies, @Nullable UploadRef upload) {
 

@@ -10,7 +10,10 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import java.util.List;
 
-/** A direct message for the endpoints and the replay log that attract it [spec 1.5]: stored where there is room, its publisher told nothing. */
+/**
+ * Stores a direct message for the matching endpoints and the replay log, if they have room. The publisher is not
+ * notified of the outcome.
+ */
 final class PromoteOperation extends Operation {
     private final Acceptance acceptance;
     private final List<EncodedMessage> message;
@@ -30,7 +33,7 @@ final class PromoteOperation extends Operation {
         this.client = client;
     }
 
-    /** One. */
+    /** Returns a list with the one message. */
     List<EncodedMessage> message() {
         return message;
     }

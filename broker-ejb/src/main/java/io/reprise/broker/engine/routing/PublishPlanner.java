@@ -34,9 +34,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Steps 1 to 4 of a guaranteed publish [spec 1.5]: which endpoints match, whether each takes the message, and whether it is
- * stored at all. Decides on the committed state, what the draft adds, and what the unit's earlier messages add; changes none
- * of them. The committer's.
+ * Routes a publish: it finds the matching endpoints, checks whether each admits the message, and decides whether the
+ * message is stored. It considers the committed state, the draft and the unit's earlier messages, and changes none of
+ * them. Used only by the committer thread.
  */
 final class PublishPlanner {
     private final VpnState state;
@@ -45,7 +45,7 @@ final class PublishPlanner {
     private final RoutingTable routing;
     private final Overflow overflow;
     private final LogRoom log;
-    /** Where the next message without a partition key goes. */
+    /** The round-robin counter for messages without a partition key. */
     private int spread;
 
     PublishPlanner(
@@ -64,11 +64,11 @@ final class PublishPlanner {
     }
 
     /**
-     * The unit's messages planned in order; or the refusal of the first that is refused, alone; or, if all could be stored but that the
-     * replay log has no room, that alone.
+     * Returns a decision for each message, in order. If a message is rejected, or the replay log has no room for the
+     * unit, the list contains only that result.
      *
-     * @param username whose publishers' sequences theirs are
-     * @param acknowledged what the unit takes off endpoints: its room is free for what it adds
+     * @param username the user that scopes the messages' publisher ids
+     * @param acknowledged the messages that the unit removes, whose quota is available to its publishes
      */
     List<Planned> plan(String username, List<EncodedMessage> messages, List<AckRef> acknowledged, Draft draft) {
         if (messages.isEmpty()) {
@@ -92,17 +92,17 @@ final class PublishPlanner {
         return planned;
     }
 
-    /** What the unit itself adds, before it is known whether it is stored. */
+    /** The unit's own additions so far, before it is known whether the unit will be stored. */
     private static final class Own {
         final String username;
         final Map<Long, long[]> messagesAndBytes = new HashMap<>(2);
         final Set<PublisherAccepted> publishers = new HashSet<>(2);
         final Map<String, Long> highestSequences = new HashMap<>(2);
-        /** Bytes on all endpoints together. */
+        /** The bytes added to all endpoints. */
         long allBytes;
-        /** Bytes in the replay log. */
+        /** The bytes added to the replay log. */
         long loggedBytes;
-        /** Endpoints that refused silently: counted only if the unit as a whole is not refused. */
+        /** Actions that count silent discards by endpoints. They run only if the whole unit is accepted. */
         final List<Runnable> skipped = new ArrayList<>(0);
 
         Own(String username) {
@@ -203,7 +203,7 @@ final class PublishPlanner {
         };
     }
 
-    /** The endpoints it goes to; null if it is sent to a queue that does not exist. */
+    /** Returns the matching endpoints, or null if the message is sent to a queue that does not exist. */
     private long @Nullable [] targets(Message message) {
         if (routing.addressesMissingQueue(message.topic())) {
             return null;
@@ -257,7 +257,7 @@ final class PublishPlanner {
         return PartitionKey.partition(hash == null ? spread++ : hash, count);
     }
 
-    /** What is left of the VPN's quota before a message; less than nothing if it was lowered below what is there. */
+    /** Returns the unused part of the VPN's quota. It is negative if the quota was lowered below the current usage. */
     private long vpnRoom(Draft draft, Own own) {
         long quota = directory.vpn().settings().maxSpoolBytes();
         return quota == 0

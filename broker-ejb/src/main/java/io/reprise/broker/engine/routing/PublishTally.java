@@ -9,8 +9,8 @@ import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 
 /**
- * Counts how the messages of one operation ended, for the VPN and for who sent them, and how long that took. Made by the sender's
- * thread; settled once, by the committer or by who withdraws the operation.
+ * Records the outcome and latency of one operation's messages, for the VPN and for the client. The sender's thread
+ * creates it. It is settled once, by the committer or by the thread that withdraws the operation.
  */
 final class PublishTally {
     private final CommitCounters counters;
@@ -19,7 +19,9 @@ final class PublishTally {
     private final int messages;
     private final long beganNanos;
 
-    /** @param messages how many; 0 if it only acknowledges: then nothing is counted */
+    /**
+     * @param messages the number of messages; if it is 0, the operation only acknowledges and nothing is recorded
+     */
     PublishTally(CommitCounters counters, CommitListener listener, ClientTally client, int messages) {
         this.counters = counters;
         this.listener = listener;

@@ -20,7 +20,9 @@ public final class Publishing {
     private final BranchDecider branches;
     private final UndecidedSubjects undecided = new UndecidedSubjects();
 
-    /** @param state the core's state, which only decisions on the committer's thread read */
+    /**
+     * @param state the VPN's state, which is read only by decisions on the committer thread
+     */
     public Publishing(VpnCore core, VpnState state) {
         this.core = core;
         this.acceptance = new Acceptance(core, state);
@@ -47,7 +49,7 @@ public final class Publishing {
         return core.offer(new PrepareOperation(branch, work, branches, core.timeoutMillis()));
     }
 
-    /** Returns the bodies that the commit of a branch needs; none if it is not prepared. May block for the database. */
+    /** Returns the bodies needed to commit a branch; none if it is not prepared. May block on the database. */
     PreparedBodies bodies(BranchId branch) {
         PreparedBodies recent = branches.recent().find(branch);
         if (recent != null) {

@@ -74,7 +74,7 @@ public class RoutingService extends Feature<RoutingSpi> implements RoutingSpi {
             scope.access().requirePermission(scope.directory(), queue, Permission.MODIFY_TOPIC);
         }
         Set<TopicFilter> wanted = Set.copyOf(filters);
-        // A filter that the queue already has needs no right, unless the removal of an exception widens it.
+        // A filter that the queue already has needs no permission, unless the removal of an exception widens it.
         boolean widens =
                 queue.subscriptions().stream().anyMatch(filter -> filter.isException() && !wanted.contains(filter));
         scope.requireSubscribe(wanted.stream()

@@ -14,18 +14,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Direct retained messages to be stored as their subjects' snapshots [spec 3.1]. */
+/** Stores retained direct messages as the snapshots of their subjects. */
 final class SnapshotOperation extends Operation {
     private final List<Item> items;
     private final Consumer<List<Item>> inVain;
     private final int entryBytes;
-    /** The committer's. */
+    /** Used only by the committer thread. */
     private final List<Item> leftOut = new ArrayList<>(0);
 
-    /** A snapshot and its stored bytes. */
+    /** A snapshot and its encoded form. */
     record Item(DirectSnapshot snapshot, EncodedMessage encoded) {}
 
-    /** @param inVain told what is certainly not stored; only hands over */
+    /**
+     * @param onNotStored receives the items that were definitely not stored; must not block
+     */
     SnapshotOperation(List<Item> items, Consumer<List<Item>> inVain, long timeoutMillis) {
         super(timeoutMillis);
         this.items = items;
@@ -48,7 +50,7 @@ final class SnapshotOperation extends Operation {
         }
     }
 
-    /** Those that no newer guaranteed one has replaced. */
+    /** Stores the snapshots that have not been replaced by a newer guaranteed message. */
     @Override
     protected boolean decide(Draft draft) {
         int stored = 0;

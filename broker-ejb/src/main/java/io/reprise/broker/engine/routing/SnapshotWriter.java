@@ -21,11 +21,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Puts direct snapshots to the committer, in batches [spec 3.1]; what is large is uploaded beforehand, by the calling thread [LOG.md L4].
- * Any thread; its parts are thread-safe.
+ * Submits direct snapshots to the committer in batches. The calling thread uploads large ones first [LOG.md L4].
+ * Thread-safe.
  */
 final class SnapshotWriter {
-    /** A batch is an operation of so many bytes at most, so that others' fit into its entry. */
+    /** The maximum size of one operation, which leaves room for other operations in the same entry. */
     private static final int BATCH_BYTES = 256 * 1024;
 
     private final Intake intake;
@@ -33,7 +33,9 @@ final class SnapshotWriter {
     private final Executor background;
     private final long timeoutMillis;
 
-    /** @param background where uploads made in vain are deleted */
+    /**
+     * @param background deletes unused uploads
+     */
     SnapshotWriter(Intake intake, VpnStore store, Executor background, long timeoutMillis) {
         this.intake = intake;
         this.store = store;
@@ -84,7 +86,10 @@ final class SnapshotWriter {
         return operation;
     }
 
-    /** What was uploaded for these goes; what a fault leaves behind goes at the next start. */
+    /**
+     * Deletes the uploads of items that were not stored. Uploads that a failure leaves behind are deleted at the next
+     * start.
+     */
     private void inVain(List<Item> items) {
         List<UploadRef> uploads = new ArrayList<>(0);
         for (Item item : items) {
@@ -104,7 +109,7 @@ final class SnapshotWriter {
         }
     }
 
-    /** Several batches: stored if all were. */
+    /** The combined outcome of several batches, which is stored only if all of them are. */
     private record Together(List<PendingOutcome> batches) implements PendingOutcomeSpi {
         @Override
         public CommitOutcome await() {
@@ -128,7 +133,7 @@ final class SnapshotWriter {
 
         @Override
         public void whenSettled(Executor executor, Consumer<CommitOutcome> listener) {
-            // The last one put in is the last one settled.
+            // Batches are settled in the order in which they were submitted.
             batches.get(batches.size() - 1)
                     .whenDecided(executor, last -> listener.accept(last instanceof Stored ? await() : last));
         }

@@ -23,7 +23,7 @@ public final class SubscriptionChanges {
         this.core = core;
     }
 
-    /** Returns when the change is durable, or throws why it failed. */
+    /** Sets a queue's filters. Returns when the change is durable, and throws if it fails. */
     void set(String queueName, Set<TopicFilter> filters) {
         Change change = new Change(queueName, filters, new AtomicReference<>());
         waiting.add(change);

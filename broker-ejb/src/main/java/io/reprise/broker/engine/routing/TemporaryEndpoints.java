@@ -33,9 +33,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * The temporary endpoints of one ownership of a VPN [spec 1.4]: endpoints as others, under a name that says what they are. They are
- * deleted with their last owner; what a crash leaves is out of everybody's sight when the VPN is served again, and deleted by the
- * first entry after. What can't be deleted at once is tried again by this as a duty. Thread-safe.
+ * The temporary endpoints of one ownership epoch. They are ordinary endpoints with a reserved name, and are deleted
+ * when their last owner closes. Those left by a crash are hidden when the VPN is recovered, and deleted by the first
+ * entry after that. Failed deletions are retried in the background. Thread-safe.
  */
 public final class TemporaryEndpoints implements Duty {
     private static final System.Logger LOG = SafeLogger.of(TemporaryEndpoints.class);
@@ -43,20 +43,25 @@ public final class TemporaryEndpoints implements Duty {
     final TemporaryTopics topics = new TemporaryTopics();
 
     private final VpnCore core;
-    /** By endpoint id; the committer's thread only. */
+    /** The owners by endpoint id. Used only by the committer thread. */
     private final Map<Long, Set<Owner>> owners = new HashMap<>();
 
     private final ConcurrentLinkedQueue<Owner> gone = new ConcurrentLinkedQueue<>();
     private volatile List<EndpointConfig> leftOver;
 
-    /** @param leftOver what {@link #takeOut} gave */
+    /**
+     * @param leftOver the result of {@link #removeLeftOver}
+     */
     public TemporaryEndpoints(VpnCore core, List<EndpointConfig> leftOver) {
         this.core = core;
 
         this.leftOver = leftOver;
     }
 
-    /** Takes those of an earlier life out of what was loaded, before anything is served by it. */
+    /**
+     * Removes the temporary endpoints of an earlier epoch from the loaded configuration, and returns them. Call it
+     * before serving clients.
+     */
     public static List<EndpointConfig> takeOut(EndpointDirectory directory, RoutingTable routing) {
         List<EndpointConfig> temporary =
                 directory.all().stream().filter(EndpointConfig::isTemporary).toList();
@@ -67,7 +72,10 @@ public final class TemporaryEndpoints implements Duty {
         return temporary;
     }
 
-    /** Asks for their deletion; put in before the committer runs, it is the first that anybody asks. */
+    /**
+     * Submits the deletion of the left-over endpoints. When called before the committer starts, it precedes all client
+     * operations.
+     */
     public void deleteLeftOver() {
         if (!leftOver.isEmpty()) {
             core.configure(state -> plan(state, steps -> steps.delete(leftOver), () -> leftOver = List.of()));
@@ -75,10 +83,10 @@ public final class TemporaryEndpoints implements Duty {
     }
 
     /**
-     * Makes one, or joins those who share it.
+     * Creates a temporary endpoint, or joins an existing shared one.
      *
-     * @param username whose it is; empty if nobody is bound by rules
-     * @throws BrokerException as {@link io.reprise.broker.model.vpn.MessageVpn#createTemporary}
+     * @param username the owner; empty if no access rules apply
+     * @throws BrokerException see {@link io.reprise.broker.model.vpn.MessageVpn#createTemporary}
      */
     TemporaryEndpoint create(TemporaryRequest request, String username) {
         if (request instanceof TemporaryRequest.Topic) {
@@ -185,7 +193,7 @@ public final class TemporaryEndpoints implements Duty {
         }
     }
 
-    /** One owner's hold. */
+    /** One owner's handle on a temporary endpoint. */
     private final class Owner implements TemporaryEndpoint {
         private final EndpointKind kind;
         private final String name;

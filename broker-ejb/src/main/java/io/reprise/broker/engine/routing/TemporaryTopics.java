@@ -32,7 +32,7 @@ final class TemporaryTopics {
         return new Hold(name, hold(name));
     }
 
-    /** Keeps the user's own temporary topic among the filters in existence, until the result is run. */
+    /** Keeps the user's own temporary topic alive if it is among the filters. Running the result ends that hold. */
     Runnable holdOwn(List<TopicFilter> filters, String username) {
         return filters.stream()
                 .map(TopicFilter::text)

@@ -12,15 +12,15 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitTicket;
 
 /**
- * Records and resolves the tickets of one-phase commits [LOG.md L25]. Runs on the committer's thread.
+ * Records and resolves the tickets of one-phase commits [LOG.md L25]. Runs on the committer thread.
  *
- * <p>A channel is stored as a publisher under a reserved name. Its highest sequence is that of its latest commit, or the odd number
- * after it if that commit was cancelled.
+ * <p>A channel is stored as a publisher under a reserved name. Its highest sequence is that of its latest commit, or
+ * the odd number after it if that commit was cancelled.
  */
 final class TicketDecider {
     static final int MAX_CHANNELS = 2_000;
 
-    /** What a ticket adds to an entry, without evictions. */
+    /** The bytes that a ticket adds to an entry, not counting evictions. */
     static final int ENTRY_BYTES = 32;
 
     static final CommitOutcome CANCELLED = new CommitOutcome.Rejected(
@@ -33,7 +33,7 @@ final class TicketDecider {
 
     private TicketDecider() {}
 
-    /** Whether the commit was cancelled while its request was still on its way. */
+    /** Returns whether the commit was cancelled while its request was still in transit. */
     static boolean isCancelled(CommitTicket ticket, Draft draft) {
         return highest(PublisherName.ofChannel(ticket.channel()), draft) >= ticket.sequence();
     }

@@ -8,8 +8,9 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.function.Consumer;
 
 /**
- * Subjects with something in the intake that a direct message must not overtake [LOG.md L28]. Publishers' threads add before they put
- * something in, the committer removes when it is settled; a concurrent map guards it.
+ * Counts, per subject, the queued operations that a direct message must not overtake [LOG.md L28]. A publisher's thread
+ * adds the subject before it submits an operation, and the committer removes it when the operation is settled.
+ * Thread-safe.
  */
 final class UndecidedSubjects {
     private final ConcurrentMap<String, Integer> counts = new ConcurrentHashMap<>();

@@ -17,7 +17,7 @@ import io.reprise.broker.model.session.SessionChange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Messages to publish and deliveries to acknowledge, whole or not at all. */
+/** Atomically publishes the messages of a work unit and acknowledges its deliveries. */
 final class UnitOperation extends Operation {
     private final Acceptance acceptance;
     private final EncodedUnit work;
@@ -55,7 +55,10 @@ final class UnitOperation extends Operation {
         return bytes;
     }
 
-    /** It is in a draft with so many messages; its sender is told now, if that is enough. The committer's. */
+    /**
+     * Records that the unit is in a draft, and answers the sender now if it does not wait for storage. Called by the
+     * committer thread.
+     */
     void admitted(int messagesInDraft) {
         if (answeredAtAdmission) {
             admittedMessages = messagesInDraft;
@@ -142,7 +145,7 @@ final class UnitOperation extends Operation {
     }
 
     private static void acknowledge(AckRef ack, Draft draft) {
-        // One that a last-value queue has replaced in this same entry is gone already.
+        // A last-value queue may already have replaced the message in this entry.
         if (!draft.isRemoved(ack)) {
             draft.remove(ack, Removal.ACKNOWLEDGED);
         }

@@ -9,8 +9,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stored message as a selector sees it: the header fields that it may name, the properties that the provider sets, the
- * application's own [JMS 3.1 §3.8.1.1]. What a message does not have is null, hence unknown.
+ * Exposes a message to a selector: the permitted header fields, the provider's properties and the application's
+ * properties [JMS 3.1 §3.8.1.1]. A missing field is null, which a selector treats as unknown.
  */
 record MessageFields(
         Message message, int deliveryCount, @Nullable DeadLetter death) implements Expression.Fields {

@@ -11,11 +11,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A compiled message selector [JMS 3.1 §3.8]: which messages a consumer wants. Immutable and thread-safe; compiled once, by who
- * binds.
+ * A compiled message selector [JMS 3.1 §3.8]. It is compiled once, when a consumer binds. Immutable and thread-safe.
  *
- * <p>A message is wanted only if the selector is true for it: false and unknown are both no, and so is what has no value, such as
- * the product of a text.
+ * <p>A message matches only if the selector evaluates to true. False, unknown and invalid operations, such as
+ * multiplying a string, do not match.
  */
 public final class Selector {
     private final String text;
@@ -27,9 +26,9 @@ public final class Selector {
     }
 
     /**
-     * Compiles it.
+     * Compiles a selector.
      *
-     * @throws BrokerException {@code INVALID_SELECTOR} with the text, the place and the reason
+     * @throws BrokerException {@code INVALID_SELECTOR}, with the text, the position and the reason
      */
     public static Selector compile(String text) {
         try {
@@ -40,19 +39,19 @@ public final class Selector {
     }
 
     /**
-     * Whether it wants the message.
+     * Returns whether a message matches.
      *
-     * @param deliveryCount which attempt the next would be, from 1
+     * @param deliveryCount the number of the next delivery attempt, starting at 1
      */
     public boolean matches(Message message, int deliveryCount) {
         return matches(message, deliveryCount, null);
     }
 
     /**
-     * Whether it wants the message, which may be a dead one.
+     * Returns whether a message, which may be a dead letter, matches.
      *
-     * @param deliveryCount which attempt the next would be, from 1
-     * @param death what it tells of its death; null if it is on no dead message queue
+     * @param deliveryCount the number of the next delivery attempt, starting at 1
+     * @param deadLetter its dead-letter details; null if it is not a dead letter
      */
     public boolean matches(Message message, int deliveryCount, @Nullable DeadLetter death) {
         try {
@@ -62,7 +61,10 @@ public final class Selector {
         }
     }
 
-    /** Returns ids of which every match has one as its correlation id or message id; empty if the selector requires none. */
+    /**
+     * Returns a set of ids such that every matching message has one of them as its correlation id or message id. It is
+     * empty if the selector requires none.
+     */
     public Set<String> requiredIds() {
         return expression.requiredValues(Set.of("JMSCorrelationID", "JMSMessageID"));
     }

@@ -34,7 +34,8 @@ public final class SelectorIndex<C> {
                     .computeIfAbsent(consumer, each -> selectorOf.apply(each).requirements())
                     .forEach(choices -> choices.forEach(equality -> uses.merge(equality, 1, Integer::sum)));
         }
-        // Of region = 'eu' AND tenant = 'a', the condition that the fewest selectors share rules out the most.
+        // For a selector such as region = 'eu' AND tenant = 'a', index the condition that the fewest selectors share,
+        // because it excludes the most.
         Comparator<Set<Equality>> rarest = Comparator.comparingInt(choices -> choices.stream()
                 .mapToInt(each -> uses.getOrDefault(each, 0))
                 .max()
@@ -65,7 +66,7 @@ public final class SelectorIndex<C> {
         byField.forEach((field, all) -> {
             Object value = fields.value(field);
             if (value instanceof Float) {
-                all.forEach(test); // it equals every whole number that rounds to it
+                all.forEach(test); // It equals every whole number that rounds to it.
             } else if (value != null) {
                 byEquality.getOrDefault(new Equality(field, value), List.of()).forEach(test);
             }

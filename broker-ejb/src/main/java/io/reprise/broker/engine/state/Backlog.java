@@ -9,9 +9,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages of an endpoint that stay together, whatever becomes of them: in lanes, with what is exceptional about each. An endpoint has
- * one until it is replayed; its number is in the key of its rows, in what acknowledges its messages, and is never used again [LOG.md
- * L14, L22]. Not thread-safe: the committer's.
+ * A group of an endpoint's messages that a replay sets aside, restores or drops as a whole. It holds their ids in
+ * lanes, and notes for the messages that have delivery state. An endpoint has a single backlog until it is replayed.
+ * The backlog's number is its generation, which appears in checkpoint rows and acknowledgements and is never reused
+ * [LOG.md L14, L22]. Used only by the committer thread.
  */
 final class Backlog {
     /** Up to this many lanes are searched one by one. A partitioned queue has a lane per partition. */
@@ -52,7 +53,7 @@ final class Backlog {
         return LaneBounds.NONE;
     }
 
-    /** The lowest id; 0 if empty. */
+    /** Returns the lowest id, or 0 if the backlog is empty. */
     long firstMsgId() {
         if (bounds != null) {
             return Math.max(0, bounds.first());
@@ -64,7 +65,7 @@ final class Backlog {
         return first == Long.MAX_VALUE ? 0 : first;
     }
 
-    /** The highest id; 0 if empty. */
+    /** Returns the highest id, or 0 if the backlog is empty. */
     long lastMsgId() {
         if (bounds != null) {
             return Math.max(0, bounds.last());
@@ -83,7 +84,10 @@ final class Backlog {
         }));
     }
 
-    /** Calls {@code each} for ids of one lane from {@code from} on, rising, until it returns false; whether it went on to the end. */
+    /**
+     * Visits a lane's ids in ascending order, starting at {@code from}, until the visitor returns false. Returns
+     * whether it reached the end.
+     */
     boolean forEachInLane(int lane, long from, IdVisitor each) {
         Lane found = lanes.get(lane);
         boolean[] goesOn = {true};
@@ -93,7 +97,7 @@ final class Backlog {
         return goesOn[0];
     }
 
-    /** Calls {@code each} with the number of every lane that holds something. */
+    /** Visits the number of every non-empty lane. */
     void forEachLane(Consumer<Integer> each) {
         lanes.forEach((number, lane) -> {
             if (lane.size() > 0) {
@@ -102,7 +106,10 @@ final class Backlog {
         });
     }
 
-    /** By how much that made it grow: it may be there already, or be known to be gone. */
+    /**
+     * Adds a message, and returns the number added. That is 0 if it is already present, or a checkpoint shows that it
+     * was removed later.
+     */
     long place(int lane, long msgId, long commitNo) {
         Lane in = lane(lane);
         long before = in.size();
@@ -125,7 +132,7 @@ final class Backlog {
         return notes;
     }
 
-    /** Drops lanes that emptied; at a quiet moment, never while they are walked. */
+    /** Drops empty lanes. Must not be called while the lanes are being iterated. */
     void trimLanes() {
         lanes.values().removeIf(lane -> lane.size() == 0);
     }

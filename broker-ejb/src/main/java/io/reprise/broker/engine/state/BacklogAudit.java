@@ -51,7 +51,10 @@ public final class BacklogAudit {
         return msgIds.contains(msgId);
     }
 
-    /** Reads the head of every entry that holds one of the messages. Any thread; blocks. */
+    /**
+     * Reads the head of every entry that holds one of the messages. Safe to call from any thread; blocks on the
+     * database.
+     */
     public Result run(VpnStore store, EntryIndex index) {
         List<Long> unreadable = new ArrayList<>();
         long unexplained = countedBytes;

@@ -11,18 +11,21 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each backlog of an endpoint is for. Published messages go to one of those that receive, by their ids alone: the one whose range
- * of ids they lie in; so a fold finds the same one whatever it knows already. Copies that a replay puts on the endpoint are in a
- * backlog of their own. Among those that are live, the order of numbers is the order of ids. Not thread-safe: the committer's.
+ * Tracks the role of each of an endpoint's backlogs. A published message belongs to the backlog whose id range contains
+ * it, so applying an entry again during recovery selects the same backlog. A replay's copies have a backlog of their
+ * own. Live backlogs with higher numbers hold higher ids. Used only by the committer thread.
  */
 final class BacklogRoles {
     /** The ordinals are stored. */
     enum Role {
         /** Its messages are delivered. */
         LIVE,
-        /** It was live when a replay began; it is again if that fails, and gone when it completes [LOG.md L21]. */
+        /**
+         * It was live when a replay started. It becomes live again if the replay fails, and is dropped if it completes
+         * [LOG.md L21].
+         */
         SET_ASIDE,
-        /** Live messages wait in it for the replay's end. */
+        /** It holds new messages until the replay reaches the end of its range. */
         HELD_BACK
     }
 
@@ -30,30 +33,30 @@ final class BacklogRoles {
     private static final int NOBODY = 0;
 
     private final TreeMap<Integer, Role> roles = new TreeMap<>(Map.of(FIRST, Role.LIVE));
-    /** From which id on a backlog receives, until the next one does; {@link #NOBODY} where that is gone. */
+    /** Maps the first id of each range to the backlog that receives it, or to {@link #DROPPED}. */
     private final TreeMap<Long, Integer> receiving = new TreeMap<>(Map.of(0L, FIRST));
 
     private int replayed;
     private int last = FIRST;
 
-    /** Null if there is no such backlog, or no longer. */
+    /** Returns a backlog's role, or null if it does not exist. */
     @Nullable
     Role of(int number) {
         return roles.get(number);
     }
 
-    /** The backlog that a message of this id was, or is, published to; 0 if that is gone. */
+    /** Returns the backlog to which a message with this id is published, or 0 if that backlog was dropped. */
     int receiving(long msgId) {
         Map.Entry<Long, Integer> from = receiving.floorEntry(msgId);
         return from == null ? 0 : from.getValue();
     }
 
-    /** Where the copies are that the running replay has put on the endpoint; 0 if none runs. */
+    /** Returns the backlog with the running replay's copies, or 0 if no replay is running. */
     int replayed() {
         return replayed;
     }
 
-    /** The highest number given so far. */
+    /** Returns the highest backlog number assigned so far. */
     int last() {
         return last;
     }
@@ -68,7 +71,7 @@ final class BacklogRoles {
         return result;
     }
 
-    /** From which ids on which live backlog has the messages, rising. */
+    /** Returns the live backlogs by the first id of their range, in ascending order. */
     Map<Long, Integer> liveRanges() {
         Map<Long, Integer> result = new TreeMap<>();
         if (replayed != 0) {
@@ -83,9 +86,9 @@ final class BacklogRoles {
     }
 
     /**
-     * A replay begins.
+     * Starts a replay.
      *
-     * @param emptied live ones that hold nothing and are not kept
+     * @param emptied the empty live backlogs, which are dropped
      */
     void start(int replayedNumber, int heldBack, long heldFromMsgId, List<Integer> emptied) {
         emptied.forEach(this::drop);
@@ -97,12 +100,15 @@ final class BacklogRoles {
         last = heldBack;
     }
 
-    /** What was held back is live. */
+    /** Makes the held-back backlog live. */
     void join() {
         roles.replaceAll((number, role) -> role == Role.HELD_BACK ? Role.LIVE : role);
     }
 
-    /** The replay failed: what was there before is live again, and what was held back; the number of the backlog that is gone. */
+    /**
+     * Fails the replay, making the set-aside and held-back backlogs live. Returns the number of the dropped backlog of
+     * copies.
+     */
     int fail() {
         int gone = replayed;
         drop(gone);
@@ -111,7 +117,7 @@ final class BacklogRoles {
         return gone;
     }
 
-    /** The replay is complete; the numbers of the backlogs that are gone. */
+    /** Completes the replay, and returns the numbers of the dropped backlogs. */
     List<Integer> complete() {
         List<Integer> gone = with(Role.SET_ASIDE);
         gone.add(replayed);
@@ -120,7 +126,10 @@ final class BacklogRoles {
         return gone;
     }
 
-    /** Its range of ids stays nobody's: a fold that comes by again must not take what was published there for another's. */
+    /**
+     * Drops a backlog but keeps its id range, so that applying an entry again cannot assign its messages to another
+     * backlog.
+     */
     private void drop(int number) {
         roles.remove(number);
         receiving.replaceAll((from, receives) -> receives == number ? NOBODY : receives);
@@ -141,7 +150,7 @@ final class BacklogRoles {
         receiving.forEach((from, number) -> out.writeVarLong(from).writeVarInt(number));
     }
 
-    /** Reads what {@link #serialize} wrote; {@link MalformedWireException} if it can't be that. */
+    /** Reads the output of {@link #serialize}, or throws a {@link MalformedWireException}. */
     void load(WireReader in) {
         roles.clear();
         receiving.clear();

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The backlogs of one endpoint by their numbers, and what each is for. A backlog without a role is none: rows of it may be there still. Not
- * thread-safe: the committer's.
+ * The backlogs of one endpoint, by number, with their roles. A backlog without a role has been dropped, although its
+ * checkpoint rows may still exist. Used only by the committer thread.
  */
 final class Backlogs {
     private final long endpointId;
@@ -31,18 +31,18 @@ final class Backlogs {
         return roles;
     }
 
-    /** One of that number, made if there is none. */
+    /** Returns the backlog with this number, creating it if necessary. */
     Backlog of(int number) {
         return backlogs.computeIfAbsent(number, none -> new Backlog(endpointId, none, dirty));
     }
 
-    /** One that has a role; null if none of that number has. */
+    /** Returns the backlog with this number, or null if it has no role. */
     @Nullable
     Backlog existing(int number) {
         return roles.of(number) == null ? null : of(number);
     }
 
-    /** One that has a role, and the message; else null. */
+    /** Returns the backlog with this number if it has a role and contains the message, otherwise null. */
     @Nullable
     Backlog holding(int number, long msgId) {
         Backlog in = existing(number);
@@ -59,7 +59,7 @@ final class Backlogs {
         return gone == null ? new Backlog(endpointId, number, dirty) : gone;
     }
 
-    /** Drops those without a role. */
+    /** Drops the backlogs that have no role. */
     void dropUnknown() {
         for (int number : List.copyOf(backlogs.keySet())) {
             if (roles.of(number) == null) {
@@ -76,7 +76,7 @@ final class Backlogs {
         return sum;
     }
 
-    /** Copies of a running replay. */
+    /** Returns the number of copies from a running replay. */
     long replayedMessages() {
         return roles.replayed() == 0 ? 0 : of(roles.replayed()).messages();
     }
@@ -85,17 +85,17 @@ final class Backlogs {
         return roles.replayed() != 0 && of(roles.replayed()).contains(msgId);
     }
 
-    /** Where a message of this id is, or would be, published to. */
+    /** Returns the number of the backlog that holds, or would hold, the message. */
     int generationOf(long msgId) {
         return isCopy(msgId) ? roles.replayed() : roles.receiving(msgId);
     }
 
-    /** What is noted of a message where it is, or would be. */
+    /** Returns a message's note from the backlog that holds, or would hold, it. */
     Note note(long msgId) {
         return note(generationOf(msgId), msgId);
     }
 
-    /** What is noted of a message in one of them. */
+    /** Returns a message's note from a given backlog. */
     Note note(int number, long msgId) {
         Backlog in = backlogs.get(number);
         return in == null ? Note.NONE : in.notes().of(msgId);
@@ -110,12 +110,12 @@ final class Backlogs {
         return false;
     }
 
-    /** Whether it is in this one, and this one is for that. */
+    /** Returns whether the backlog has this role and contains the message. */
     boolean contains(Role role, int number, long msgId) {
         return roles.of(number) == role && of(number).contains(msgId);
     }
 
-    /** Whether any has the message, whatever for. */
+    /** Returns whether any backlog contains the message, whatever its role. */
     boolean hold(long msgId) {
         for (Backlog backlog : backlogs.values()) {
             if (roles.of(backlog.number) != null && backlog.contains(msgId)) {
@@ -125,7 +125,7 @@ final class Backlogs {
         return false;
     }
 
-    /** The lowest id in those of a role; 0 if there is none. */
+    /** Returns the lowest id in the backlogs with this role, or 0 if they are empty. */
     long firstMsgId(Role role) {
         long first = 0;
         for (int number : roles.with(role)) {
@@ -135,7 +135,7 @@ final class Backlogs {
         return first;
     }
 
-    /** The highest live id; 0 if there is none. */
+    /** Returns the highest live id, or 0 if there is none. */
     long lastMsgId() {
         long last = 0;
         for (int number : roles.with(Role.LIVE)) {
@@ -155,7 +155,7 @@ final class Backlogs {
         }
     }
 
-    /** Live ids of one lane from {@code from} on, rising, until {@code each} returns false. */
+    /** Visits a lane's live ids in ascending order, starting at {@code from}, until the visitor returns false. */
     void forEachInLane(int lane, long from, IdVisitor each) {
         for (int number : roles.with(Role.LIVE)) {
             if (!of(number).forEachInLane(lane, from, each)) {
@@ -164,7 +164,7 @@ final class Backlogs {
         }
     }
 
-    /** The numbers of the lanes that hold something live. */
+    /** Returns the numbers of the lanes that have live messages. */
     int[] laneNumbers() {
         TreeSet<Integer> numbers = new TreeSet<>();
         roles.with(Role.LIVE).forEach(number -> of(number).forEachLane(numbers::add));
@@ -193,7 +193,7 @@ final class Backlogs {
         });
     }
 
-    /** All with a role but a replay's copies, by role. */
+    /** Returns the numbers of all backlogs except that of a replay's copies, ordered by role. */
     List<Integer> published() {
         List<Integer> result = new ArrayList<>(2);
         for (Role role : Role.values()) {

@@ -14,8 +14,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The prepared branches and what they hold: room on endpoints and in the replay log, publisher sequences, acknowledgements in doubt [LOG.md L26]. Not
- * thread-safe: the committer's.
+ * The prepared XA branches and their reservations: quota on endpoints and in the replay log, publisher sequences, and
+ * in-doubt acknowledgements [LOG.md L26]. Used only by the committer thread.
  */
 final class Branches {
     private final Map<Long, EndpointState> endpoints;
@@ -24,7 +24,9 @@ final class Branches {
     private final Set<AckRef> inDoubt = new HashSet<>();
     private long reservedLogBytes;
 
-    /** @param endpoints where they reserve room */
+    /**
+     * @param endpoints the endpoints on which branches reserve quota
+     */
     Branches(Map<Long, EndpointState> endpoints) {
         this.endpoints = endpoints;
     }
@@ -66,7 +68,7 @@ final class Branches {
         return inDoubt.contains(ack);
     }
 
-    /** What they will put into the replay log, bytes. */
+    /** Returns the bytes that prepared branches will add to the replay log. */
     long reservedLogBytes() {
         return reservedLogBytes;
     }

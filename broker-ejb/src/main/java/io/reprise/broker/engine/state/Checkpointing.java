@@ -27,14 +27,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the oldest differences between state and checkpoint as rows, at an entry boundary [LOG.md L15]. The committer calls
- * it; a background thread writes what it returns; the committer is then told how that ended. One batch at a time.
+ * Copies the oldest dirty parts of the state into checkpoint rows, between two entries [LOG.md L15]. The committer
+ * copies a batch, a background thread writes it, and the result is reported back on the committer thread. Only one
+ * batch is in progress at a time.
  */
 public final class Checkpointing {
-    /** Most rows a batch copies. */
+    /** The maximum number of rows per batch. */
     public static final int MAX_ROWS = 256;
 
-    /** The log begins with it; the first block of the entry index begins with a slot before it, which stays empty. */
+    /** The log's first commit number. Slot 0 of the first index block stays empty. */
     private static final long FIRST_COMMIT_NO = 1;
 
     private final String vpn;
@@ -45,14 +46,14 @@ public final class Checkpointing {
         this.state = state;
     }
 
-    /** Where the fold would begin if the batch last written were on disk and nothing else were. */
+    /** Returns the commit at which recovery would have to start once the last copied batch is stored. */
     public long tailFrom() {
         long none = state.lastCommitNo() + 1;
         long unsaved = state.entries().firstUnsavedCommitNo(state.lastCommitNo());
         return Math.max(FIRST_COMMIT_NO, Math.min(state.dirty().oldest(none), unsaved));
     }
 
-    /** How many rows wait to be written. */
+    /** Returns the number of rows that are waiting to be written. */
     public int waiting() {
         return state.dirty().size() + (state.entries().hasMuchUnsaved() ? 1 : 0);
     }
@@ -100,40 +101,46 @@ public final class Checkpointing {
         return new CheckpointBatch(header(), upserts, deletes, deletedEndpoints, droppedBacklogs);
     }
 
-    /** The batch last copied is on disk. */
+    /** Records that the last copied batch was stored. */
     public void written() {
         state.dirty().written();
     }
 
-    /** The batch last copied is not on disk. */
+    /** Records that the last copied batch was not stored. */
     public void notWritten() {
         state.dirty().notWritten();
     }
 
-    /** Entries are gone from the database. */
+    /** Records that entries were deleted from the database. */
     public void entriesDeleted(List<Long> commitNos) {
         state.entries().forget(commitNos).forEach(this::blockChanged);
     }
 
-    /** See {@link EntryIndex#measured}. Only a first measurement is worth a row; recovery finds out that a later one is due. */
+    /**
+     * See {@link EntryIndex#recordMeasurement}. Only the first measurement is checkpointed, because recovery detects
+     * when another is due.
+     */
     public void entryMeasured(long commitNo, @Nullable EntryUsage usage, long releases) {
         if (state.entries().measured(commitNo, usage, releases)) {
             blockChanged(commitNo);
         }
     }
 
-    /** An entry below {@code tail_from} was rewritten shorter. */
+    /** Records that compaction rewrote an entry below {@code tail_from}. */
     public void entryRewritten(long commitNo, EntryUsage usage, boolean hasUploads) {
         state.entries().rewritten(commitNo, usage, hasUploads);
         blockChanged(commitNo);
     }
 
-    /** No entry caused the change, so it must not take {@code tail_from} back to the last one. */
+    /**
+     * Marks an index block as dirty. No entry caused the change, so it must not move {@code tail_from} back to the last
+     * entry.
+     */
     private void blockChanged(long commitNo) {
         state.dirty().mark(new BlockKey(IndexBlock.firstCommitOfBlockWith(commitNo)), state.lastCommitNo() + 1);
     }
 
-    /** A checkpoint with the floor of these changes is on disk. */
+    /** Applies history changes, after a checkpoint with their history floor has been stored. */
     public void historyWritten(HistoryChanges changes) {
         state.references().apply(changes);
     }

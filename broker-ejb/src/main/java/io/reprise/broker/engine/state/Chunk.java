@@ -11,17 +11,18 @@ import org.roaringbitmap.PeekableIntIterator;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
- * A stretch of a lane: a compressed set of message ids from {@code base} on [LOG.md L14]. It takes new ids until it has had
- * {@link #CLOSE_ADDS} of them over a span of {@link #CLOSE_SPAN}; then the next id opens another. So its row stays within
- * some 8 KB: a dense one is one bitmap container of 8 KB at most, a sparse one has few values.
+ * A range of a lane: a compressed set of message ids, starting at {@code base} [LOG.md L14]. Once it has received
+ * {@link #CLOSE_ADDS} ids and spans {@link #CLOSE_SPAN}, the next id starts a new chunk. That keeps its row within
+ * about 8 KB: a dense chunk is one bitmap container of at most 8 KB, and a sparse one has few values.
  *
- * <p>{@code asOf} is the commit whose row was loaded; effects up to it are contained already [LOG.md L15]. Not thread-safe.
+ * <p>{@code asOf} is the commit that the loaded checkpoint row reflects, so effects up to it are already included
+ * [LOG.md L15]. Not thread-safe.
  */
 final class Chunk {
     static final int CLOSE_ADDS = 800;
     static final long CLOSE_SPAN = 1 << 16;
 
-    /** Past this distance no id fits a bitmap of 32-bit values. */
+    /** The limit on an id's offset from the base, because the bitmap holds 32-bit values. */
     private static final long MAX_SPAN = 1L << 31;
 
     final long base;
@@ -42,7 +43,7 @@ final class Chunk {
         this.bits = bits;
     }
 
-    /** Makes a chunk of its row; {@link MalformedWireException} if the bitmap can't be what was written. */
+    /** Creates a chunk from its checkpoint row, or throws a {@link MalformedWireException} if the bitmap is corrupt. */
     static Chunk load(long base, long asOf, long endExclusive, long adds, long cardinality, byte[] serialized) {
         RoaringBitmap bits = new RoaringBitmap();
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(serialized))) {
@@ -57,14 +58,14 @@ final class Chunk {
         return new Chunk(base, asOf, endExclusive, adds, bits);
     }
 
-    /** Whether an id at or above {@code base} belongs here. */
+    /** Returns whether an id at or above {@code base} is within this chunk's range. */
     boolean covers(long id) {
         return endExclusive == 0 || id < endExclusive;
     }
 
     /**
-     * Whether this new id, which it covers, should open the next chunk instead. One that a fold opened before loaded chunks may
-     * end far above its base: what its bitmap cannot hold does not belong to it either.
+     * Returns whether a new id within this chunk's range should start the next chunk instead. A chunk that recovery
+     * opened below a loaded one may have a range that is too wide for its bitmap, so the offset is checked too.
      */
     boolean isFullFor(long id) {
         return id >= base + MAX_SPAN || endExclusive == 0 && adds >= CLOSE_ADDS && id >= base + CLOSE_SPAN;
@@ -103,7 +104,10 @@ final class Chunk {
         return base + bits.last();
     }
 
-    /** Calls {@code each} for every id at or above {@code from}, rising, until it returns false. */
+    /**
+     * Visits the ids in ascending order, starting at {@code from}, until the visitor returns false. Returns whether it
+     * reached the end.
+     */
     boolean forEachFrom(long from, IdVisitor each) {
         PeekableIntIterator iterator = bits.getIntIterator();
         if (from > base) {

@@ -9,7 +9,10 @@ import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.engine.log.Effect.Quiesced;
 import java.util.Map;
 
-/** What deliveries change on endpoints beside the backlog: counts, marks, delays, horizons [LOG.md L24]. Pure but for them. */
+/**
+ * Applies the delivery effects to endpoints: attempt counts, presented marks, delays and horizons [LOG.md L24]. It has
+ * no other side effects.
+ */
 final class DeliveryFold {
     private DeliveryFold() {}
 

@@ -6,10 +6,10 @@ import java.util.Map;
 
 /** The notes that wait for a checkpoint, oldest change first. A burst of delayed messages can leave millions of them. */
 final class DirtyNotes {
-    /** Endpoint, generation and message id; then the commit. */
+    /** The key is the endpoint, generation and message id. The value is the commit number. */
     private final PackedTable byKey = new PackedTable(3);
 
-    /** Commit, endpoint, generation and message id. */
+    /** The key is the commit number, endpoint, generation and message id. */
     private final PackedTable byCommit = new PackedTable(4);
 
     /** Keeps the earliest commit of each note. */

@@ -10,17 +10,20 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Which parts of the state differ from their checkpoint rows, oldest first, and since which commit; so the fold after a
- * crash must begin at the oldest of these [LOG.md L15]. The committer's; not thread-safe.
+ * Tracks which parts of the state differ from their checkpoint rows, and since which commit, oldest first. Recovery
+ * after a crash must start at the oldest of those commits [LOG.md L15]. Used only by the committer thread.
  */
 final class DirtyUnits {
     private final DirtyNotes notes = new DirtyNotes();
     private Map<UnitKey, Long> dirty = new LinkedHashMap<>();
     private Map<UnitKey, Long> writing = Map.of();
-    /** Blocks of the entry index that have no row yet. They are few and written first: each holds the fold back to its own first entry. */
+    /**
+     * The blocks of the entry index that have no row yet. They are few, and are written first, because each forces
+     * recovery to start at its first entry.
+     */
     private final TreeSet<Long> newBlocks = new TreeSet<>();
 
-    /** Dirty units that certainly have no row. */
+    /** The dirty keys that certainly have no row. */
     private final Set<UnitKey> unwritten = new HashSet<>();
 
     void mark(UnitKey key, long commitNo) {
@@ -31,14 +34,17 @@ final class DirtyUnits {
         }
     }
 
-    /** Marks a unit that did not exist before this commit. A predecessor's row may remain as long as its deletion is unconfirmed. */
+    /**
+     * Marks a part of the state that did not exist before this commit. A predecessor's row may remain as long as its
+     * deletion is unconfirmed.
+     */
     void markCreated(UnitKey key, long commitNo) {
         if (dirty.putIfAbsent(key, commitNo) == null && !writing.containsKey(key)) {
             unwritten.add(key);
         }
     }
 
-    /** A unit that came and went between two checkpoints needs no statement. */
+    /** Marks a deletion. A part that was created and deleted between two checkpoints needs no statement. */
     void markDeleted(UnitKey key, long commitNo) {
         if (unwritten.remove(key)) {
             dirty.remove(key);
@@ -53,8 +59,9 @@ final class DirtyUnits {
     }
 
     /**
-     * Takes all new blocks, and of the rest so many that no more than {@code max} keys are out, to be written now. If it was never
-     * told how the batch before ended, that one counts as not written: who took it may have given up waiting for the committer.
+     * Returns the next batch: all new blocks, and then the oldest other keys, up to {@code max} in total. If the
+     * previous batch's result was never reported, it counts as not written, because its writer may have timed out
+     * waiting for the committer.
      */
     List<UnitKey> take(int max) {
         if (!writing.isEmpty()) {
@@ -76,12 +83,12 @@ final class DirtyUnits {
         return new ArrayList<>(writing.keySet());
     }
 
-    /** What was taken is on disk. */
+    /** Records that the batch was stored. */
     void written() {
         writing = Map.of();
     }
 
-    /** What was taken could not be written: it is dirty as before. */
+    /** Records that the batch was not stored, which makes its keys dirty again. */
     void notWritten() {
         Map<UnitKey, Long> newer = dirty;
         dirty = new LinkedHashMap<>();
@@ -96,7 +103,9 @@ final class DirtyUnits {
         writing = Map.of();
     }
 
-    /** The commit that the oldest difference dates from, not counting what was taken; {@code none} if there is no other. */
+    /**
+     * Returns the commit of the oldest change that is not in the current batch, or {@code fallback} if there is none.
+     */
     long oldest(long none) {
         long oldest = newBlocks.isEmpty() ? none : Math.min(none, newBlocks.first());
         oldest = Math.min(oldest, notes.oldestCommitNo());

@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Backlogs that endpoints no longer have, and whose messages no longer keep their entries alive. A small one is let go of at once; one
- * of a million messages would stop the committer for long, so that goes in slices between entries: an entry may well be kept a little
- * longer than it is needed. Nothing of this is durable: a recovery counts anew. Not thread-safe: the committer's.
+ * Releases the references that dropped backlogs hold on log entries. A small backlog is released at once. A large one
+ * would stall the committer, so it is released in slices between entries; keeping an entry slightly longer is harmless.
+ * None of this is durable, because recovery recounts all references. Used only by the committer thread.
  */
 final class DroppedBacklogs {
-    /** So many messages are let go of at once. */
+    /** The number of messages released per slice. */
     static final int AT_ONCE = 10_000;
 
     private final References references;
@@ -20,7 +20,7 @@ final class DroppedBacklogs {
         this.references = references;
     }
 
-    /** What of a backlog is still to be let go of. */
+    /** The progress in releasing one backlog. */
     private static final class Remains {
         final Backlog backlog;
         final List<Integer> lanes = new ArrayList<>();
@@ -40,12 +40,12 @@ final class DroppedBacklogs {
         }
     }
 
-    /** Forgets them: references are counted anew. */
+    /** Discards the pending backlogs, because all references are being recounted. */
     void clear() {
         remains.clear();
     }
 
-    /** Lets go of so many messages at most; whether there are more. */
+    /** Releases up to {@code max} messages, and returns whether more remain. */
     boolean letGo(int max) {
         int[] left = {max};
         while (!remains.isEmpty() && left[0] > 0) {
@@ -60,7 +60,7 @@ final class DroppedBacklogs {
         return !remains.isEmpty();
     }
 
-    /** Whether its lane is done. */
+    /** Releases messages of the current lane, and returns whether it is finished. */
     private boolean letGo(Remains of, int[] left) {
         return of.backlog.forEachInLane(of.lanes.get(of.lane), of.from, msgId -> {
             references.release(msgId, of.backlog.notes().of(msgId).rootMsgId());

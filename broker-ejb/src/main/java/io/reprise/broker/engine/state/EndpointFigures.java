@@ -1,19 +1,20 @@
 package io.reprise.broker.engine.state;
 
 /**
- * What an endpoint durably holds after one entry. Immutable: made by the committer, read by anyone.
+ * An immutable summary of an endpoint's durable state after one entry. The committer creates it, and any thread may
+ * read it.
  *
- * @param messages on it, those in flight too
- * @param sizeBytes what they use of the quota
- * @param reservedMessages of prepared branches on their way here
- * @param reservedBytes what those use of the quota
- * @param oldestMsgId 0 if it is empty, as the next
- * @param newestMsgId of them
- * @param replay the facts of its replay
- * @param replayedMessages copies of a running replay that are on it
- * @param heldBackMessages live messages that wait for its replay's end
- * @param setAsideMessages that come back if its replay fails
- * @param replaySkippedMessages logged messages that its last replay could not read
+ * @param messages the number of messages, including those in flight
+ * @param sizeBytes their quota usage
+ * @param reservedMessages the messages that prepared branches will add
+ * @param reservedBytes the quota reserved for them
+ * @param oldestMsgId 0 if the endpoint is empty
+ * @param newestMsgId 0 if the endpoint is empty
+ * @param replay the state of its current or last replay
+ * @param replayedMessages the copies from a running replay that are on the endpoint
+ * @param heldBackMessages the new messages that wait for the replay to end
+ * @param setAsideMessages the messages that are restored if the replay fails
+ * @param replaySkippedMessages the logged messages that the last replay could not read
  */
 public record EndpointFigures(
         long messages,
@@ -27,10 +28,10 @@ public record EndpointFigures(
         long heldBackMessages,
         long setAsideMessages,
         long replaySkippedMessages) {
-    /** Of one that holds nothing, and was never replayed. */
+    /** The summary of an empty endpoint that was never replayed. */
     public static final EndpointFigures NONE = new EndpointFigures(0, 0, 0, 0, 0, 0, EndpointReplay.NONE, 0, 0, 0, 0);
 
-    /** Those of an endpoint as it is now; the committer's thread. */
+    /** Summarises an endpoint. Must be called on the committer thread. */
     public static EndpointFigures of(EndpointState on) {
         return new EndpointFigures(
                 on.messages(),

@@ -12,27 +12,26 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The durable facts of an endpoint's replay, the last or the running one [spec 2.4]. Immutable: an effect makes another. Times are
- * milliseconds of the epoch, 0 = never.
+ * The immutable, durable state of an endpoint's running or last replay. Times are in epoch milliseconds, and 0 means
+ * never.
  *
- * @param state how far it is
- * @param starts how many there were
- * @param successes how many completed
- * @param failures how many failed or were cancelled
- * @param generation the backlog its copies are in, by which it is known [LOG.md L22]; 0 if there was none
- * @param fromMsgId it began after this message
- * @param cursorMsgId it has looked at the log up to this message
- * @param throughMsgId it ends with this message
- * @param ratePerSecond at most; 0 = no limit
- * @param filters what it selects: the endpoint's subscriptions when it began [LOG.md L23]
- * @param fedMsgs copies it has put on the endpoint
- * @param startedMillis when the last one began
- * @param completedMillis when one completed
- * @param failedMillis when one failed
- * @param failure why
- * @param fedMillis when copies were last put on the endpoint
- * @param suspectMsgId copies up to this one may have been presented before an unclean stop [LOG.md L24]
- * @param spentIds names of clients' requests that were accepted, the latest last
+ * @param starts the number of replays started
+ * @param successes the number that completed
+ * @param failures the number that failed or were cancelled
+ * @param generation the backlog of its copies, which identifies the replay [LOG.md L22]; 0 if there was none
+ * @param fromMsgId the start of the range, exclusive
+ * @param cursorMsgId the last id scanned
+ * @param throughMsgId the end of the range, inclusive
+ * @param ratePerSecond the maximum rate; 0 means unlimited
+ * @param filters the endpoint's subscriptions when the replay started [LOG.md L23]
+ * @param fedMsgs the number of copies added to the endpoint
+ * @param startedMillis when the last replay started
+ * @param completedMillis when a replay last completed
+ * @param failedMillis when a replay last failed
+ * @param failure the reason for that failure
+ * @param fedMillis when copies were last added
+ * @param suspectMsgId copies up to this id may have been presented before an unclean stop [LOG.md L24]
+ * @param usedReplayIds the ids of accepted client requests, oldest first
  */
 public record EndpointReplay(
         ReplayState state,
@@ -53,10 +52,10 @@ public record EndpointReplay(
         long fedMillis,
         long suspectMsgId,
         List<String> spentIds) {
-    /** So many names of requests are remembered for an endpoint. */
+    /** The number of replay ids that an endpoint remembers. */
     public static final int SPENT_IDS = 1_000;
 
-    /** There was none. */
+    /** The state of an endpoint that was never replayed. */
     public static final EndpointReplay NONE = new EndpointReplay(
             ReplayState.NONE, 0, 0, 0, 0, 0, 0, 0, 0, List.of(), 0, 0, 0, 0, ReplayFailure.NONE, 0, 0, List.of());
 
@@ -99,7 +98,7 @@ public record EndpointReplay(
         return with(ReplayState.PENDING_COMPLETE, cursorMsgId, fedMsgs, fedMillis, suspectMsgId);
     }
 
-    /** A new owner began: copies that are on the endpoint may have been presented. */
+    /** Returns the state after a takeover, when all copies added so far may have been presented. */
     EndpointReplay suspected() {
         return with(state, cursorMsgId, fedMsgs, fedMillis, cursorMsgId);
     }
@@ -173,7 +172,7 @@ public record EndpointReplay(
         texts.forEach(out::writeString);
     }
 
-    /** Reads what {@link #serialize} wrote; {@link MalformedWireException} if it can't be that. */
+    /** Reads the output of {@link #serialize}, or throws a {@link MalformedWireException}. */
     static EndpointReplay load(WireReader in) {
         ReplayState[] states = ReplayState.values();
         ReplayFailure[] reasons = ReplayFailure.values();

@@ -18,9 +18,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An endpoint's durable part: its backlogs, what they use of its quota, the attempts counted, and its replay. Unless said otherwise a
- * method speaks of what is live: what a replay has set aside or holds back is not. Changed by {@link VpnState#apply} only. Not
- * thread-safe: the committer's.
+ * The durable state of an endpoint: its backlogs, quota usage, attempt counts and replay. Unless stated otherwise,
+ * methods consider only live messages, not those that a replay has set aside or holds back. Changed only by {@link
+ * VpnState#apply}, and used only by the committer thread.
  */
 public final class EndpointState {
     private static final int FORMAT = 1;
@@ -36,7 +36,7 @@ public final class EndpointState {
     private long totalAsOf;
     private long reservedMessages;
     private long reservedBytes;
-    /** Since its figures were last taken. */
+    /** Whether the endpoint has changed since {@link #takeSummary} was last called. */
     private boolean changed;
 
     EndpointState(long id, SpoolTotals totals, Consumer<UnitKey> dirty) {
@@ -50,57 +50,60 @@ public final class EndpointState {
         return id;
     }
 
-    /** Where a message of this id is, or would be, published to, by which acknowledgements name it [LOG.md L22]. */
+    /**
+     * Returns the generation of the backlog that holds, or would hold, the message. Acknowledgements carry it [LOG.md
+     * L22].
+     */
     public int generationOf(long msgId) {
         return backlogs.generationOf(msgId);
     }
 
-    /** From which ids on which backlog has the live messages, rising. */
+    /** Returns the live backlogs by the first id of their range, in ascending order. */
     public Map<Long, Integer> liveRanges() {
         return backlogs.roles().liveRanges();
     }
 
-    /** Messages on it, those in flight or in doubt too. */
+    /** Returns the number of messages, including those in flight or in doubt. */
     public long messages() {
         return backlogs.messages(Role.LIVE);
     }
 
-    /** Messages that come back if its replay fails. */
+    /** Returns the number of messages that are restored if the replay fails. */
     public long setAsideMessages() {
         return backlogs.messages(Role.SET_ASIDE);
     }
 
-    /** Live messages that wait for its replay's end. */
+    /** Returns the number of new messages that wait for the replay to end. */
     public long heldBackMessages() {
         return backlogs.messages(Role.HELD_BACK);
     }
 
-    /** What is on it and what is held back: what the VPN owes it. */
+    /** Returns the number of live and held-back messages, which count towards the VPN's total. */
     long owedMessages() {
         return messages() + heldBackMessages();
     }
 
-    /** What they use of the quota, bytes. */
+    /** Returns the quota usage of the live messages. */
     public long sizeBytes() {
         return bytes.live();
     }
 
-    /** What is held back of it, bytes. */
+    /** Returns the size of the held-back messages. */
     public long heldBackBytes() {
         return bytes.heldBack();
     }
 
-    /** Messages of prepared branches on their way here. */
+    /** Returns the number of messages that prepared branches will add. */
     public long reservedMessages() {
         return reservedMessages;
     }
 
-    /** Their bytes. */
+    /** Returns the quota that prepared branches have reserved. */
     public long reservedBytes() {
         return reservedBytes;
     }
 
-    /** The facts of its replay. */
+    /** Returns the state of the running or last replay. */
     public EndpointReplay replay() {
         return replay;
     }
@@ -110,51 +113,51 @@ public final class EndpointState {
         return replaySkippedMessages;
     }
 
-    /** Copies of a running replay that are on it. */
+    /** Returns the number of copies from a running replay that are on the endpoint. */
     public long replayedMessages() {
         return backlogs.replayedMessages();
     }
 
-    /** Whether a running replay has put it here. */
+    /** Returns whether the running replay added this message. */
     public boolean isCopy(long msgId) {
         return backlogs.isCopy(msgId);
     }
 
-    /** Attempts counted for a message so far, durably. */
+    /** Returns a message's durable count of delivery attempts. */
     public int attempts(long msgId) {
         return backlogs.note(msgId).attempts();
     }
 
-    /** The attempt that was being made when that was last written, by its number; 0 = none [LOG.md L24]. */
+    /** Returns the number of the attempt that the log marks as in progress, or 0 [LOG.md L24]. */
     public int presented(long msgId) {
         return backlogs.note(msgId).presented();
     }
 
-    /** When the message may be delivered, milliseconds of the epoch; 0 = now. */
+    /** Returns the earliest delivery time, in epoch milliseconds; 0 means immediately. */
     public long delayedUntilMillis(long msgId) {
         return backlogs.note(msgId).delayedUntilMillis();
     }
 
-    /** When a replayed copy expires, milliseconds of the epoch; 0 = never, or the message is none. */
+    /** Returns a replayed copy's expiration time, in epoch milliseconds; 0 if it never expires or is not a copy. */
     public long expirationMillis(long msgId) {
         return backlogs.note(msgId).expirationMillis();
     }
 
-    /** As {@link #attempts(long)}, of a message in one of its backlogs, whatever that is for. */
+    /** Like {@link #attempts(long)}, for a message in a given backlog with any role. */
     public int attempts(int generation, long msgId) {
         return existing(generation) == null
                 ? 0
                 : backlogs.note(generation, msgId).attempts();
     }
 
-    /** As {@link #presented(long)}, likewise. */
+    /** Like {@link #presented(long)}, for a message in a given backlog with any role. */
     public int presented(int generation, long msgId) {
         return existing(generation) == null
                 ? 0
                 : backlogs.note(generation, msgId).presented();
     }
 
-    /** The message whose body it has, if it was moved here; else 0 [LOG.md L13]. */
+    /** Returns the id of the original whose body a moved message shares, or 0 [LOG.md L13]. */
     public long rootOf(int generation, long msgId) {
         return backlogs.note(generation, msgId).rootMsgId();
     }
@@ -164,19 +167,22 @@ public final class EndpointState {
         return backlogs.liveAliasesByRoot();
     }
 
-    /** Messages of the priority may be presented up to this id without a word [LOG.md L24]. */
+    /** Returns the id up to which messages of this priority may be presented without a log entry [LOG.md L24]. */
     public long horizon(int priority) {
         return horizons.reserved(priority);
     }
 
-    /** Messages of the priority up to this id, without a note, may have been presented unnoticed [LOG.md L24]. */
+    /**
+     * Returns the id up to which messages of this priority may have had an unrecorded delivery, unless they have a note
+     * [LOG.md L24].
+     */
     public long suspectUpTo(int priority) {
         return horizons.suspect(priority);
     }
 
     /**
-     * Calls {@code each} with every message that was presented when that was last written, its generation, and the attempt's number; also
-     * of what is set aside.
+     * Visits every message that the log marks as presented, including set-aside ones, with its generation and attempt
+     * number.
      */
     public void forEachPresented(PresentedVisitor each) {
         backlogs.forEachPresented(each);
@@ -186,58 +192,61 @@ public final class EndpointState {
         return backlogs.isLive(msgId);
     }
 
-    /** Whether it is live in this backlog. */
+    /** Returns whether the message is in this backlog, and the backlog is live. */
     public boolean contains(int generation, long msgId) {
         return backlogs.contains(Role.LIVE, generation, msgId);
     }
 
-    /** Whether it is set aside in this backlog: an acknowledgement of a delivery from before the replay. */
+    /**
+     * Returns whether the message is set aside in this backlog, as it is when a delivery from before a replay is
+     * acknowledged.
+     */
     public boolean isSetAside(int generation, long msgId) {
         return backlogs.contains(Role.SET_ASIDE, generation, msgId);
     }
 
-    /** Whether any of its backlogs has the message, whatever for: its entry is needed. */
+    /** Returns whether any backlog contains the message, whatever its role. If so, its entry is still needed. */
     public boolean holds(long msgId) {
         return backlogs.hold(msgId);
     }
 
-    /** The backlog in which a message is set aside; 0 if it is not. */
+    /** Returns the generation in which a message is set aside, or 0 if it is not. */
     public int setAsideIn(long msgId) {
         int number = backlogs.roles().receiving(msgId);
         return number != 0 && isSetAside(number, msgId) ? number : 0;
     }
 
-    /** The lowest id on it; 0 if empty. */
+    /** Returns the lowest id, or 0 if the endpoint is empty. */
     public long firstMsgId() {
         return backlogs.firstMsgId(Role.LIVE);
     }
 
-    /** The lowest id that is held back; 0 if none is. */
+    /** Returns the lowest held-back id, or 0 if there is none. */
     public long firstHeldBackMsgId() {
         return backlogs.firstMsgId(Role.HELD_BACK);
     }
 
-    /** The highest id on it; 0 if empty. */
+    /** Returns the highest id, or 0 if the endpoint is empty. */
     public long lastMsgId() {
         return backlogs.lastMsgId();
     }
 
-    /** Calls {@code each} with every lane's number and every id in it, rising within the lane. */
+    /** Visits every message with its lane, in ascending id order within each lane. */
     public void forEach(LaneVisitor each) {
         backlogs.forEachLive(each);
     }
 
-    /** The same with one backlog. */
+    /** Visits the messages of one backlog. */
     public void forEach(int generation, LaneVisitor each) {
         backlogs.forEach(generation, each);
     }
 
-    /** Its backlogs but for a replay's copies, whatever they are for. */
+    /** Returns the generations of all backlogs except that of a replay's copies, whatever their role. */
     public List<Integer> publishedGenerations() {
         return backlogs.published();
     }
 
-    /** Returns the backlogs whose bytes are counted together with this one's; see {@link #bytesLike}. */
+    /** Returns the backlogs whose bytes are counted together with this one's; see {@link #bytesOfRole}. */
     List<Integer> generationsLike(int generation) {
         return isReplayed(generation)
                 ? List.of(generation)
@@ -247,30 +256,36 @@ public final class EndpointState {
                         .toList();
     }
 
-    /** The bytes of all backlogs that are there for the same as this one, a replay's copies apart. */
+    /**
+     * Returns the total bytes of the backlogs that have the same role as this one. A replay's copies are counted
+     * separately.
+     */
     public long bytesLike(int generation) {
         Role role = backlogs.roles().of(generation);
         return role == null ? 0 : bytes.of(role, isReplayed(generation));
     }
 
-    /** Calls {@code each} for ids of one lane from {@code from} on, rising, until it returns false. */
+    /** Visits a lane's ids in ascending order, starting at {@code from}, until the visitor returns false. */
     public void forEachInLane(int number, long from, IdVisitor each) {
         backlogs.forEachInLane(number, from, each);
     }
 
-    /** The numbers of the lanes that hold something. */
+    /** Returns the numbers of the non-empty lanes. */
     public int[] laneNumbers() {
         return backlogs.laneNumbers();
     }
 
-    // ---- what a replay to start needs to know ----
+    // ---- queries for starting a replay ----
 
-    /** The highest number of a backlog so far. */
+    /** Returns the highest backlog generation so far. */
     public int lastGeneration() {
         return backlogs.roles().last();
     }
 
-    /** Live backlogs that hold nothing, and what would be live and empty if a running replay failed now: a start drops them. */
+    /**
+     * Returns the empty backlogs that are live, or would be if the running replay failed now. Starting a replay drops
+     * them.
+     */
     public List<Integer> emptyBacklogs() {
         return backlogs.published().stream()
                 .filter(number -> backlogs.of(number).messages() == 0)
@@ -297,7 +312,7 @@ public final class EndpointState {
         }
     }
 
-    /** The bytes of its row; none if it was never replayed. */
+    /** Serialises the replay state for the checkpoint row. The result is empty if the endpoint was never replayed. */
     byte[] replayBytes() {
         if (replay == EndpointReplay.NONE) {
             return new byte[0];
@@ -313,17 +328,20 @@ public final class EndpointState {
         return out.toByteArray();
     }
 
-    /** Makes the backlog that a row is of: whether there is one of that number, the fold knows only at its end. */
+    /**
+     * Returns the backlog for a checkpoint row, creating it if necessary. Whether it still exists is known only at the
+     * end of recovery.
+     */
     Backlog backlogForLoad(int number) {
         return backlogs.of(number);
     }
 
-    /** Rows were loaded of backlogs that there are not: of those that were dropped, and their rows not yet deleted. */
+    /** Drops the backlogs that were loaded from stale rows, which the checkpoint had not yet deleted. */
     void dropUnknownBacklogs() {
         backlogs.dropUnknown();
     }
 
-    // ---- the fold ----
+    // ---- applying effects ----
 
     private void change() {
         if (!changed) {
@@ -332,16 +350,16 @@ public final class EndpointState {
         }
     }
 
-    /** Its figures as they are now. */
+    /** Returns the current summary, and resets the changed flag. */
     EndpointFigures takeFigures() {
         changed = false;
         return EndpointFigures.of(this);
     }
 
     /**
-     * A message is published here.
+     * Adds a published message.
      *
-     * @return whether it has a place: its backlog may have been dropped since, as the total knows already
+     * @return false if its backlog has since been dropped, which the checkpointed totals already reflect
      */
     boolean place(int lane, long msgId, int messageBytes, long commitNo) {
         int number = backlogs.roles().receiving(msgId);
@@ -368,7 +386,7 @@ public final class EndpointState {
         return true;
     }
 
-    /** Bytes came into one of its backlogs, or left it. */
+    /** Adds a signed number of bytes to a backlog's usage. */
     void addBytes(int generation, long added, long commitNo) {
         change();
         Role role = backlogs.roles().of(generation);
@@ -407,13 +425,13 @@ public final class EndpointState {
         }
     }
 
-    /** Returns the strikes of a doubted message; empty if it is not doubted. */
+    /** Returns the strikes of a message that is marked as a suspect; empty if it is not. */
     public OptionalInt strikes(long msgId) {
         int doubt = backlogs.note(msgId).doubt();
         return doubt == 0 ? OptionalInt.empty() : OptionalInt.of(doubt - 1);
     }
 
-    /** A message published here has another's body. */
+    /** Records that a moved message shares the body of an original. */
     void root(long msgId, long rootMsgId, long commitNo) {
         Backlog in = backlogs.holding(backlogs.roles().receiving(msgId), msgId);
         if (in != null) {
@@ -428,7 +446,7 @@ public final class EndpointState {
         }
     }
 
-    /** A new owner began. */
+    /** Handles a takeover: any message within a horizon, and any replayed copy, may have been presented. */
     void suspectReserved(long commitNo) {
         if (commitNo <= totalAsOf) {
             return;
@@ -443,7 +461,7 @@ public final class EndpointState {
         }
     }
 
-    /** Nothing was in flight when the broker stopped. */
+    /** Handles a clean stop, at which no delivery was in flight. */
     void giveBackHorizon(long commitNo) {
         if (commitNo > totalAsOf && horizons.giveBackReserved()) {
             dirty.accept(new TotalKey(id));
@@ -457,12 +475,12 @@ public final class EndpointState {
         totals.addReservedBytes(sizeBytes);
     }
 
-    /** A replay began; the backlogs that are gone with that, which were empty. */
+    /** Starts a replay, and drops the empty backlogs that the effect lists. */
     void startReplay(ReplayStarted start, long commitNo) {
         if (commitNo <= totalAsOf) {
             return;
         }
-        if (replay.state().isRunning()) { // a log repair discarded its end
+        if (replay.state().isRunning()) { // A log repair discarded its end.
             endReplay(new ReplayEnded(id, replay.generation(), ReplayFailure.FAILED, start.timeMillis()), commitNo);
         }
         totals.addMessages(-messages());
@@ -483,7 +501,7 @@ public final class EndpointState {
         }
     }
 
-    /** Copies came. */
+    /** Adds a batch of replayed copies. */
     void feed(Fed fed, long commitNo) {
         Backlog in = existing(fed.generation());
         if (in == null) {
@@ -503,7 +521,7 @@ public final class EndpointState {
         }
     }
 
-    /** What was held back is on it now. */
+    /** Makes the held-back messages live. */
     void joinReplay(long commitNo) {
         if (commitNo <= totalAsOf) {
             return;
@@ -514,14 +532,14 @@ public final class EndpointState {
         dirty.accept(new TotalKey(id));
     }
 
-    /** The replay is over; the backlogs that are gone with it, whose messages nobody needs here any more. */
+    /** Ends the replay, and returns the dropped backlogs, whose references the caller must release. */
     Collection<Backlog> endReplay(ReplayEnded end, long commitNo) {
         if (commitNo <= totalAsOf) {
             return List.of();
         }
         List<Backlog> gone = new ArrayList<>(2);
         if (end.failure() == ReplayFailure.NONE) {
-            if (replay.state().holdsBack()) { // a log repair discarded the join
+            if (replay.state().holdsBack()) { // A log repair discarded the join.
                 joinReplay(commitNo);
             }
             backlogs.roles().complete().forEach(number -> gone.add(backlogs.drop(number)));
@@ -548,18 +566,18 @@ public final class EndpointState {
         return generation == backlogs.roles().replayed();
     }
 
-    /** Drops lanes that emptied; at a quiet moment, never while they are walked. */
+    /** Drops empty lanes. Must not be called while the lanes are being iterated. */
     void trimLanes() {
         backlogs.all().forEach(Backlog::trimLanes);
     }
 
-    /** A backlog that this endpoint has, for a row of it; null if it has none of that number, or nothing in it. */
+    /** Returns the backlog with this number, or null if the endpoint has none. */
     @Nullable
     Backlog existing(int number) {
         return backlogs.existing(number);
     }
 
-    /** All that it has, whatever for. */
+    /** Returns all backlogs, whatever their role. */
     Collection<Backlog> backlogs() {
         return backlogs.all();
     }

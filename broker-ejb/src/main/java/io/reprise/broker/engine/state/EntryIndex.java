@@ -12,8 +12,9 @@ import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which entries the log holds, in which of them a message lies, and which nobody needs any more [LOG.md L15, L16]. The
- * committer changes it; delivery threads look messages up. Guarded by its own monitor, held for microseconds.
+ * The in-memory index of the log: which entries exist, which entry holds each message, and which entries are no longer
+ * needed [LOG.md L15, L16]. The committer changes it, and delivery threads look up messages. Guarded by its own
+ * monitor, which is held only for microseconds.
  */
 public final class EntryIndex {
     /** The open block is checkpointed when its unsaved entries store this much, so that they can be reclaimed. */
@@ -38,22 +39,24 @@ public final class EntryIndex {
         this(Comparator.naturalOrder());
     }
 
-    /** @param order of commit numbers, by which blocks with logged entries are found: the natural one, watched by whom it concerns */
+    /**
+     * @param order the natural order of commit numbers; tests pass a comparator that counts its calls
+     */
     EntryIndex(Comparator<Long> order) {
         logged = new LoggedIndex(this, order);
         usage = new UsageIndex(logged);
     }
 
-    /** What of it the replay log holds. Any thread. */
+    /** Returns the replay log's part of the index. Safe to call from any thread. */
     public LoggedIndex logged() {
         return logged;
     }
 
     /**
-     * An entry's place.
+     * The location of an entry.
      *
-     * @param commitNo its number
-     * @param bodyBytes how long its body is
+     * @param commitNo its commit number
+     * @param bodyBytes the length of its body
      */
     public record Location(long commitNo, int bodyBytes) {
         static final Location NONE = new Location(-1, 0);
@@ -63,14 +66,16 @@ public final class EntryIndex {
         }
     }
 
-    /** Where the message lies; {@code exists() == false} if no entry has it. Any thread. */
+    /**
+     * Returns the entry that holds a message; {@code exists()} is false if there is none. Safe to call from any thread.
+     */
     public synchronized Location find(long msgId) {
         return locate(msgId)
                 ? new Location(foundBlock.firstCommitNo + foundSlot, foundBlock.bodyBytes.getInt(foundSlot))
                 : Location.NONE;
     }
 
-    /** Returns up to {@code max} entries that precede an entry, nearest first. Any thread. */
+    /** Returns up to {@code max} entries that precede an entry, nearest first. Safe to call from any thread. */
     public synchronized List<Location> before(long commitNo, int max) {
         List<Location> found = new ArrayList<>(max);
         for (IndexBlock block :
@@ -87,14 +92,15 @@ public final class EntryIndex {
         return found;
     }
 
-    /** How many entries the log holds. */
+    /** Returns the number of entries in the log. */
     public synchronized long entries() {
         return entries;
     }
 
     synchronized void load(IndexBlock block) {
         byCommit.put(block.firstCommitNo, block);
-        // Blocks come in any order. One without a message begins at the same id as the next, which has it.
+        // Blocks are loaded in any order. A block without messages starts at the same id as the next block, which holds
+        // that id.
         byMsgId.merge(
                 block.firstMsgId(0),
                 block,
@@ -103,7 +109,9 @@ public final class EntryIndex {
         nextMsgId = Math.max(nextMsgId, block.nextMsgId());
     }
 
-    /** Notes a new entry, the next in order; whether it filled its block. One that is there already is left as it is. */
+    /**
+     * Adds the next entry, and returns whether it filled its block. An entry that is already indexed is left unchanged.
+     */
     synchronized boolean append(
             long commitNo,
             long firstMsgId,
@@ -140,7 +148,7 @@ public final class EntryIndex {
         return block.isFull();
     }
 
-    /** Whether an entry was appended or loaded, even if it has been deleted since. */
+    /** Returns whether an entry was ever appended or loaded, even if it has been deleted since. */
     synchronized boolean knows(long commitNo) {
         IndexBlock block = blockWith(commitNo);
         return block != null && block.slot(commitNo) < block.filled;
@@ -162,7 +170,7 @@ public final class EntryIndex {
         });
     }
 
-    /** One more reference to the entry a message lies in. */
+    /** Adds a reference to the entry that holds a message. */
     synchronized void refer(long msgId) {
         changeEntryOf(msgId, 1);
         if (recounting && locate(msgId)) {
@@ -170,29 +178,29 @@ public final class EntryIndex {
         }
     }
 
-    /** One reference fewer to the entry a message lies in. */
+    /** Releases a reference to the entry that holds a message. */
     synchronized void release(long msgId) {
         changeEntryOf(msgId, -1);
     }
 
-    /** One more reference to an entry as such. */
+    /** Adds a reference to an entry. */
     synchronized void referEntry(long commitNo) {
         change(commitNo, 1);
     }
 
-    /** One reference fewer to an entry as such. */
+    /** Releases a reference to an entry. */
     synchronized void releaseEntry(long commitNo) {
         change(commitNo, -1);
     }
 
     /**
-     * The replay log gives up what it holds up to an id: a reference for each message.
+     * Trims the replay log up to an id, and releases one reference per trimmed message.
      *
-     * @param messages how many those are
-     * @param sizeBytes their bytes
+     * @param messages the number of trimmed messages
+     * @param sizeBytes their total size
      */
     synchronized void trim(long throughMsgId, long messages, long sizeBytes) {
-        // Classifying an entry asks the log what it holds, so that must wait until the log is trimmed.
+        // Classifying an entry consults the replay log's index, so it must wait until the trim is complete.
         List<Runnable> releases = new ArrayList<>();
         logged.trim(
                 throughMsgId,
@@ -260,15 +268,15 @@ public final class EntryIndex {
         return byCommit.get(IndexBlock.firstCommitOfBlockWith(commitNo));
     }
 
-    /** What keeps an entry alive; 0 if it is dead or not there. */
+    /** Returns an entry's reference count, which is 0 if it is unneeded or does not exist. */
     synchronized int references(long commitNo) {
         IndexBlock block = blockWith(commitNo);
         return block == null ? 0 : block.references.getInt(block.slot(commitNo));
     }
 
     /**
-     * Forgets all references but the replay log's, which are those it has by these totals, to count them anew after a recovery; then
-     * {@link #buryUnreferenced}.
+     * Starts the recount after a recovery, by clearing all references except those of the replay log, which follow from
+     * its totals. {@link #endRecount} must follow.
      */
     synchronized void forgetReferences(LogTotals log) {
         recounting = true;
@@ -291,18 +299,18 @@ public final class EntryIndex {
         usage.endRecount(byCommit.values());
     }
 
-    /** Entries below {@code tailFrom} that nobody needs, at most {@code max}, rising. */
+    /** Returns up to {@code max} unreferenced entries below {@code tailFrom}, in ascending order. */
     public synchronized List<Long> dead(long tailFrom, int max) {
         return reclaimable.select(0, tailFrom, max, IndexBlock::isDead);
     }
 
-    /** Whether an entry has content in uploads, which go with it. */
+    /** Returns whether an entry has uploads, which must be deleted with it. */
     public synchronized boolean hasUploads(long commitNo) {
         IndexBlock block = blockWith(commitNo);
         return block != null && (block.flags[block.slot(commitNo)] & IndexBlock.UPLOADS) != 0;
     }
 
-    /** The entries with content in uploads, rising. */
+    /** Returns the entries that have uploads, in ascending order. */
     public synchronized List<Long> withUploads() {
         List<Long> result = new ArrayList<>();
         for (IndexBlock block : byCommit.values()) {
@@ -315,7 +323,7 @@ public final class EntryIndex {
         return result;
     }
 
-    /** Entries were deleted from the database. Returns the first commit numbers of the blocks that changed. */
+    /** Removes entries that were deleted from the database. Returns the first commit numbers of the changed blocks. */
     synchronized Set<Long> forget(List<Long> commitNos) {
         Set<Long> changed = new TreeSet<>();
         for (long commitNo : commitNos) {
@@ -343,22 +351,28 @@ public final class EntryIndex {
         return usage.due(from, tailFrom, max);
     }
 
-    /** Returns up to {@code max} entries that are not {@link #due}, but may need less than was measured. */
+    /**
+     * Returns up to {@code max} entries that are not {@link #dueForCompaction}, but may need fewer bytes than was last
+     * measured.
+     */
     public synchronized List<Long> changed(long tailFrom, int max) {
         return usage.changed(tailFrom, max);
     }
 
-    /** Returns how many blocks the next {@link #dead}, {@link #due} and {@link #changed} examine at most. */
+    /**
+     * Returns the maximum number of blocks that the next {@link #unreferenced}, {@link #dueForCompaction} and {@link
+     * #changedSinceMeasured} examine.
+     */
     synchronized int candidateBlocks() {
         return reclaimable.size() + usage.candidateBlocks();
     }
 
-    /** Any thread. */
+    /** Returns the stored and needed bytes. Safe to call from any thread. */
     public synchronized StorageFigures storage() {
         return new StorageFigures(usage.storedBytes(), usage.neededBytes(), appendedBytes);
     }
 
-    /** Whether an entry is referred to, or is an opening entry. */
+    /** Returns whether an entry is referenced, or is an opening entry. */
     public synchronized boolean isAlive(long commitNo) {
         IndexBlock block = blockWith(commitNo);
         return block != null && block.isAlive(block.slot(commitNo));
@@ -377,9 +391,9 @@ public final class EntryIndex {
     }
 
     /**
-     * Records a measurement. Returns whether it is the entry's first.
+     * Records a measurement, and returns whether it is the entry's first.
      *
-     * @param measured null if the entry is damaged, and all of it is to count as needed
+     * @param measured null if the entry is damaged, in which case all of it counts as needed
      * @param releases the {@link #releases} that the measurement reflects
      */
     synchronized boolean measured(long commitNo, @Nullable EntryUsage measured, long releases) {
@@ -423,12 +437,14 @@ public final class EntryIndex {
         return IndexBlockCodec.encode(Objects.requireNonNull(byCommit.get(firstCommitNo)));
     }
 
-    /** Whether the open block should be checkpointed before it is full. */
+    /** Returns whether the open block should be checkpointed before it is full. */
     synchronized boolean hasMuchUnsaved() {
         return unsavedBytes >= MAX_UNSAVED_BYTES;
     }
 
-    /** Notes that every checkpoint from now on contains the open block as far as it is filled. Returns its first commit number. */
+    /**
+     * Records that every later checkpoint contains the open block's current entries. Returns its first commit number.
+     */
     synchronized long saveOpenBlock() {
         IndexBlock open = byCommit.lastEntry().getValue();
         open.saved = open.filled;
@@ -440,7 +456,9 @@ public final class EntryIndex {
         return byCommit.containsKey(firstCommitNo);
     }
 
-    /** The first commit of the open block that no checkpoint has. The fold must begin there at the latest. */
+    /**
+     * Returns the first commit of the open block that no checkpoint contains. Recovery must start no later than that.
+     */
     synchronized long firstUnsavedCommitNo(long lastCommitNo) {
         long start = IndexBlock.firstCommitOfBlockWith(lastCommitNo);
         IndexBlock block = byCommit.get(start);

@@ -5,13 +5,13 @@ import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 
 /**
- * How many of an entry's bytes are still needed, and how fast that can change [LOG.md L16].
+ * Describes how many of an entry's bytes are still needed, and how fast that can change [LOG.md L16].
  *
  * @param bodyBytes the length of the body column
- * @param storedBytes head, body and uploads
- * @param neededBytes what a rewrite would leave of them
- * @param messages how many of its messages are needed
- * @param bytesPerRelease the most that the release of one reference makes unnecessary, unless the entry dies of it
+ * @param storedBytes the size of the head, body and uploads
+ * @param neededBytes the size that would remain after a rewrite
+ * @param messages the number of its messages that are still needed
+ * @param bytesPerRelease the most bytes that releasing one reference can free, unless it is the last reference
  * @param perReference whether a release can free a significant part although all messages stay needed
  */
 public record EntryUsage(
@@ -25,7 +25,9 @@ public record EntryUsage(
     private static final int PLACEMENT_BYTES = 8;
     private static final int MANY_PLACEMENTS = 16;
 
-    /** @param needed the entry's head without what is no longer needed */
+    /**
+     * @param needed the entry's head, reduced to the parts that are still needed
+     */
     public static EntryUsage of(EntryHead needed, int bodyBytes, long storedBytes, long neededBytes) {
         int messages = needed.messages().size();
         if (needed.effects().stream().anyMatch(Effect.BranchPrepared.class::isInstance)) {
@@ -61,7 +63,10 @@ public record EntryUsage(
                 + (long) LEAST_PLACEMENT_BYTES * slot.placements().size();
     }
 
-    /** Whether more than a third is waste. That leaves room below twice the needed bytes for the other rows of a message. */
+    /**
+     * Returns whether more than a third is waste. That leaves room below twice the needed bytes for the other rows of a
+     * message.
+     */
     public boolean isWasteful() {
         return isWasteful(storedBytes, neededBytes);
     }

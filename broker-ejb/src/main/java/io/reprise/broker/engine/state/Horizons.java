@@ -6,19 +6,20 @@ import io.reprise.broker.model.message.WireWriter;
 import java.util.Arrays;
 
 /**
- * How far an endpoint may present messages of each priority without a word, and up to where it may have done so before an unclean
- * stop: what lies there without a note is <em>suspect</em> [LOG.md L24]. Not thread-safe: the committer's.
+ * An endpoint's horizons: for each priority, the id up to which messages may be presented without a log entry. It also
+ * keeps the horizons from before the last unclean stop. A message within those that has no note is <em>suspect</em>,
+ * because it may have been presented [LOG.md L24]. Used only by the committer thread.
  */
 final class Horizons {
     private final long[] reserved = new long[Lanes.PRIORITIES];
     private final long[] suspect = new long[Lanes.PRIORITIES];
 
-    /** Messages of the priority may be presented up to this id. */
+    /** Returns the id up to which messages of this priority may be presented. */
     long reserved(int priority) {
         return reserved[priority];
     }
 
-    /** Messages of the priority up to this id may have been presented unnoticed. */
+    /** Returns the id up to which messages of this priority may have had an unrecorded delivery. */
     long suspect(int priority) {
         return suspect[priority];
     }
@@ -27,7 +28,7 @@ final class Horizons {
         reserved[priority] = Math.max(reserved[priority], msgId);
     }
 
-    /** A new owner began: whatever was reserved may have been used. Whether that changed anything. */
+    /** Marks all reserved ids as suspect after a takeover, and returns whether that changed anything. */
     boolean suspectReserved() {
         boolean changed = false;
         for (int priority = 0; priority < reserved.length; priority++) {
@@ -37,14 +38,14 @@ final class Horizons {
         return changed;
     }
 
-    /** Every delivery was settled: what was reserved is not needed. Whether that changed anything. */
+    /** Cancels the reservations after a clean stop, and returns whether that changed anything. */
     boolean giveBackReserved() {
         boolean changed = !Arrays.equals(reserved, suspect);
         System.arraycopy(suspect, 0, reserved, 0, reserved.length);
         return changed;
     }
 
-    /** The bytes of its row; none if nothing was ever reserved. */
+    /** Serialises the horizons for the checkpoint row. The result is empty if nothing is reserved. */
     byte[] serialize() {
         if (Arrays.stream(reserved).allMatch(id -> id == 0)) {
             return new byte[0];
@@ -57,9 +58,9 @@ final class Horizons {
     }
 
     /**
-     * Reads what {@link #serialize} wrote.
+     * Reads the output of {@link #serialize}.
      *
-     * @throws io.reprise.broker.model.message.MalformedWireException if the bytes can't be that
+     * @throws io.reprise.broker.model.message.MalformedWireException if the bytes are malformed
      */
     void load(byte[] bytes) {
         if (bytes.length == 0) {

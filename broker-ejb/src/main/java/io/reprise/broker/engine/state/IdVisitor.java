@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.state;
 
-/** Sees message ids one by one. */
+/** Visits message ids. */
 @FunctionalInterface
 public interface IdVisitor {
-    /** Returns false to end the walk. */
+    /** Returns false to stop the iteration. */
     boolean visit(long msgId);
 }

@@ -5,9 +5,9 @@ import io.reprise.broker.engine.log.CommitBlock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known without the database of {@link #ENTRIES} entries in a row: which exist, their first message id and count, the
- * bytes that they store and need, how many references keep them alive, and what they put into the replay log. 6 to 20 bytes an entry, 16
- * more where anything is logged. Not thread-safe: {@link EntryIndex} guards it.
+ * The in-memory metadata of {@link #ENTRIES} consecutive entries: which of them exist, their first message id and
+ * count, their stored and needed bytes, their reference counts, and their part of the replay log. It uses 6 to 20 bytes
+ * per entry, and 16 more if the block has logged messages. Guarded by {@link EntryIndex}.
  */
 final class IndexBlock {
     static final int ENTRIES = CommitBlock.ENTRIES;
@@ -15,10 +15,10 @@ final class IndexBlock {
     static final int EXISTS = 1;
     static final int OPENING = 1 << 1;
     static final int UPLOADS = 1 << 2;
-    /** Messages of it were put into the replay log; those not trimmed are a reference each [LOG.md L17]. */
+    /** The entry has logged messages. Each counts as a reference until it is trimmed [LOG.md L17]. */
     static final int LOGGED = 1 << 3;
 
-    /** Its usage is an estimate that may hide any amount of waste. */
+    /** The entry's usage is an estimate that may hide any amount of waste. */
     static final int UNMEASURED = 1 << 5;
 
     /** See {@link EntryUsage#perReference}. */
@@ -34,14 +34,14 @@ final class IndexBlock {
 
     final UsageColumns usage = new UsageColumns();
     final byte[] flags = new byte[ENTRIES];
-    /** Null as long as nothing of the block is logged. */
+    /** Null while the block has no logged messages. */
     @Nullable
     LoggedColumns logged;
 
     int filled;
     int existing;
 
-    /** How many slots are in the block's row, or will be with the next checkpoint. */
+    /** The number of slots that are in the block's checkpoint row, or will be with the next checkpoint. */
     int saved;
 
     IndexBlock(long firstCommitNo) {
@@ -60,7 +60,10 @@ final class IndexBlock {
         return filled == ENTRIES;
     }
 
-    /** The entry's first id, or the next unused id if it has no message. Never decreases, so it can be searched. */
+    /**
+     * Returns the entry's first id, or the next unused id if it has no messages. The values never decrease, which
+     * allows a binary search.
+     */
     long firstMsgId(int slot) {
         return baseMsgId + idOffsets.get(slot);
     }
@@ -73,7 +76,10 @@ final class IndexBlock {
         idOffsets.set(slot, msgId - baseMsgId);
     }
 
-    /** An opening entry is never dead: its slot fences the former owner [LOG.md L7]. */
+    /**
+     * Returns whether an entry can be reclaimed. An opening entry never can, because it fences the former owner [LOG.md
+     * L7].
+     */
     boolean isDead(int slot) {
         return (flags[slot] & (EXISTS | OPENING)) == EXISTS && references.get(slot) == 0;
     }
@@ -98,17 +104,17 @@ final class IndexBlock {
         return isAlive(slot) ? storedBytes(slot) - usage.wasteBytes.get(slot) : 0;
     }
 
-    /** How many of its messages were needed when it was last measured. */
+    /** Returns how many of the entry's messages were needed when it was last measured. */
     long neededMessages(int slot) {
         return messages.get(slot) - usage.deadMessages.get(slot);
     }
 
-    /** The id that follows those of its entries. */
+    /** Returns the id after the block's last message id. */
     long nextMsgId() {
         return lastMsgId(filled - 1) + 1;
     }
 
-    /** The last id that an entry gave; one below its first if it gave none. */
+    /** Returns the entry's last message id, or one less than {@link #firstMsgId} if it has no messages. */
     long lastMsgId(int slot) {
         return firstMsgId(slot) + messages.getInt(slot) - 1;
     }
@@ -121,7 +127,7 @@ final class IndexBlock {
         }
     }
 
-    /** The slot that holds {@code msgId}, or -1. */
+    /** Returns the slot of the entry that holds {@code msgId}, or -1. */
     int slotOf(long msgId) {
         int low = 0;
         int high = filled - 1;

@@ -4,7 +4,7 @@ import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 
-/** The stored form of an {@link IndexBlock}. An instance reads or writes one block. */
+/** Encodes or decodes an {@link IndexBlock}. An instance handles one block. */
 final class IndexBlockCodec {
     /** Lists only the entries that exist, with their usage. The block need not be full. */
     private static final int FORMAT = 3;

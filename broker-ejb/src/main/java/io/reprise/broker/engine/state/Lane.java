@@ -6,14 +6,14 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of message ids in order, kept in {@link Chunk}s, each a row of its own [LOG.md L14]. Adding and removing name the
- * commit they happen in, so that a fold over a fuzzy checkpoint does nothing twice [LOG.md L15]. Not thread-safe.
+ * A sorted set of message ids, stored in {@link Chunk}s of one checkpoint row each [LOG.md L14]. Each change carries
+ * its commit number, so that recovery from a fuzzy checkpoint applies nothing twice [LOG.md L15]. Not thread-safe.
  */
 final class Lane {
     private final TreeMap<Long, Chunk> chunks = new TreeMap<>();
     private long size;
 
-    /** Puts in a chunk read from a checkpoint. */
+    /** Adds a chunk that was read from a checkpoint. */
     void load(Chunk chunk) {
         chunks.put(chunk.base, chunk);
         size += chunk.cardinality();
@@ -22,7 +22,7 @@ final class Lane {
     /**
      * Adds an id.
      *
-     * @param changed told the base of each chunk whose row is out of date now
+     * @param markDirty receives the base of each chunk whose checkpoint row is now out of date
      */
     void add(long id, long commitNo, LongConsumer changed) {
         Map.Entry<Long, Chunk> floor = chunks.floorEntry(id);
@@ -55,7 +55,7 @@ final class Lane {
         return chunk;
     }
 
-    /** Removes an id if it is there and the effect is not contained yet; whether it was removed. */
+    /** Removes an id, and returns true unless it is absent or the chunk already reflects this commit. */
     boolean remove(long id, long commitNo, LongConsumer changed) {
         Chunk chunk = chunkOf(id);
         if (chunk == null || commitNo <= chunk.asOf || !chunk.remove(id)) {
@@ -83,17 +83,17 @@ final class Lane {
         return size;
     }
 
-    /** The lowest id; the lane must not be empty. */
+    /** Returns the lowest id. The lane must not be empty. */
     long first() {
         return chunks.firstEntry().getValue().first();
     }
 
-    /** The highest id; the lane must not be empty. */
+    /** Returns the highest id. The lane must not be empty. */
     long last() {
         return chunks.lastEntry().getValue().last();
     }
 
-    /** Calls {@code each} for every id at or above {@code from}, rising, until it returns false. */
+    /** Visits the ids in ascending order, starting at {@code from}, until the visitor returns false. */
     void forEachFrom(long from, IdVisitor each) {
         Long start = chunks.floorKey(from);
         for (Chunk chunk : (start == null ? chunks : chunks.tailMap(start, true)).values()) {

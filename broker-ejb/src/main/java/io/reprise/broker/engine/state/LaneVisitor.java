@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.state;
 
-/** Sees a lane's number and an id in it. */
+/** Visits message ids with their lane numbers. */
 @FunctionalInterface
 public interface LaneVisitor {
     void visit(int lane, long msgId);

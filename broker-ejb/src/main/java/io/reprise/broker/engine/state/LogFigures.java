@@ -1,14 +1,12 @@
 package io.reprise.broker.engine.state;
 
 /**
- * What the replay log holds after one entry. Immutable.
+ * An immutable summary of the replay log after one entry. All values are 0 if it is empty.
  *
- * @param usageBytes what it uses of its quota
- * @param messages how many it holds
- * @param oldestMsgId 0 if it is empty, as all that follows
- * @param oldestTimeMillis when that was taken in, milliseconds of the epoch
- * @param newestMsgId the last of them
- * @param newestTimeMillis when that was taken in, milliseconds of the epoch
+ * @param usageBytes its quota usage
+ * @param messages the number of messages
+ * @param oldestTimeMillis the oldest message's spooled time, in epoch milliseconds
+ * @param newestTimeMillis the newest message's spooled time, in epoch milliseconds
  */
 public record LogFigures(
         long usageBytes,

@@ -5,8 +5,8 @@ import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 
 /**
- * Running totals of the replay log: all that was ever put into it, and all that has left it; what it holds is the difference [LOG.md
- * L11, L17]. They never fall, so what is folded again changes nothing. Not thread-safe: the committer's.
+ * Running totals of the messages added to and trimmed from the replay log. Its current size is the difference [LOG.md
+ * L11, L17]. The totals never decrease, so applying an entry again changes nothing. Used only by the committer thread.
  */
 public final class LogTotals {
     private long loggedCount;
@@ -28,7 +28,7 @@ public final class LogTotals {
         }
     }
 
-    /** Whether it took anything out. */
+    /** Applies a trim, and returns whether it advanced the low-water mark. */
     boolean apply(Trimmed trimmed) {
         boolean isNews = trimmed.throughMsgId() > trimmedThroughMsgId;
         trimmedThroughMsgId = Math.max(trimmedThroughMsgId, trimmed.throughMsgId());
@@ -44,42 +44,42 @@ public final class LogTotals {
         newestMsgId = newest;
     }
 
-    /** Messages ever put into the log. */
+    /** Returns the number of messages ever logged. */
     public long loggedCount() {
         return loggedCount;
     }
 
-    /** Their bytes. */
+    /** Returns the bytes ever logged. */
     public long loggedBytes() {
         return loggedBytes;
     }
 
-    /** The low-water mark: what is logged up to this id has left the log. */
+    /** Returns the low-water mark: all logged messages up to this id have been trimmed. */
     public long trimmedThroughMsgId() {
         return trimmedThroughMsgId;
     }
 
-    /** Messages that have left it. */
+    /** Returns the number of messages ever trimmed. */
     public long trimmedCount() {
         return trimmedCount;
     }
 
-    /** Their bytes. */
+    /** Returns the bytes ever trimmed. */
     public long trimmedBytes() {
         return trimmedBytes;
     }
 
-    /** How many it holds. */
+    /** Returns the number of messages in the replay log. */
     public long messages() {
         return loggedCount - trimmedCount;
     }
 
-    /** What these use of its quota, bytes. */
+    /** Returns the replay log's quota usage. */
     public long sizeBytes() {
         return loggedBytes - trimmedBytes;
     }
 
-    /** The message logged last, whether or not it was trimmed since; 0 if none was ever. */
+    /** Returns the id of the last logged message, even if it has been trimmed; 0 if there never was one. */
     public long newestMsgId() {
         return newestMsgId;
     }

@@ -8,14 +8,13 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The blocks of the entry index with entries that the replay log holds messages of, in order. Not thread-safe: {@link EntryIndex} guards
- * it.
- */
+/** The index blocks that have messages in the replay log, in commit order. Guarded by {@link EntryIndex}. */
 final class LoggedBlocks {
     private final NavigableMap<Long, IndexBlock> blocks;
 
-    /** @param order of commit numbers */
+    /**
+     * @param order compares commit numbers
+     */
     LoggedBlocks(Comparator<Long> order) {
         this.blocks = new TreeMap<>(order);
     }
@@ -36,12 +35,12 @@ final class LoggedBlocks {
         blocks.clear();
     }
 
-    /** The first of those there are. */
+    /** Returns the first block. There must be at least one. */
     IndexBlock oldest() {
         return blocks.firstEntry().getValue();
     }
 
-    /** The last of those there are. */
+    /** Returns the last block. There must be at least one. */
     IndexBlock newest() {
         return blocks.lastEntry().getValue();
     }
@@ -50,18 +49,21 @@ final class LoggedBlocks {
         return blocks.values();
     }
 
-    /** This one and those behind it. */
+    /** Returns this block and all later ones. */
     Collection<IndexBlock> from(IndexBlock first) {
         return blocks.tailMap(first.firstCommitNo, true).values();
     }
 
-    /** This one and those before it, falling; all if it is null. */
+    /** Returns this block and all earlier ones in descending order, or all blocks if {@code last} is null. */
     Collection<IndexBlock> fallingFrom(@Nullable IndexBlock last) {
         NavigableMap<Long, IndexBlock> before = last == null ? blocks : blocks.headMap(last.firstCommitNo, true);
         return before.descendingMap().values();
     }
 
-    /** The first block of which {@code last}, which rises with the blocks, is at least so much; null if there is none. */
+    /**
+     * Finds the first block whose key is at least {@code target}, or returns null. The key must increase from block to
+     * block.
+     */
     @Nullable
     IndexBlock firstReaching(long wanted, ToLongFunction<IndexBlock> last) {
         if (blocks.isEmpty() || last.applyAsLong(newest()) < wanted) {
@@ -80,17 +82,17 @@ final class LoggedBlocks {
         return blocks.get(low);
     }
 
-    /** The last id of the last entry with logged messages. */
+    /** Returns the last id of the block's last entry with logged messages. */
     static long lastMsgId(IndexBlock block) {
         return block.lastMsgId(columns(block).last());
     }
 
-    /** When its last logged messages were taken in. */
+    /** Returns the spooled time of the block's last logged messages. */
     static long lastTimeMillis(IndexBlock block) {
         return columns(block).timeMillis(columns(block).last());
     }
 
-    /** What its entries put into the log. */
+    /** Returns the block's replay log data, which must exist. */
     static LoggedColumns columns(IndexBlock block) {
         LoggedColumns columns = block.logged;
         if (columns == null) {

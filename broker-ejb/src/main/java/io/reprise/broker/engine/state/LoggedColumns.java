@@ -3,24 +3,24 @@ package io.reprise.broker.engine.state;
 import io.reprise.broker.engine.collection.PackedColumn;
 
 /**
- * What the entries of a block put into the replay log: some 16 bytes an entry, for blocks that have any. Not thread-safe: {@link
- * EntryIndex} guards it.
+ * The replay log data of a block's entries, at about 16 bytes per entry. It exists only for blocks with logged
+ * messages. Guarded by {@link EntryIndex}.
  */
 final class LoggedColumns {
     private final int[] messages = new int[IndexBlock.ENTRIES];
     private final int[] firstOffset = new int[IndexBlock.ENTRIES];
     private final PackedColumn sizeBytes = PackedColumn.zeros(IndexBlock.ENTRIES);
     private final PackedColumn timeMillis = PackedColumn.zeros(IndexBlock.ENTRIES);
-    /** The first slot of which the log still holds something. */
+    /** The first slot that still has messages in the replay log. */
     private int first = IndexBlock.ENTRIES;
 
     private int last = -1;
     private long allMessages;
 
     /**
-     * Slots are set in order.
+     * Sets a slot. Slots must be set in order.
      *
-     * @param entryFirstMsgId the first id of the entry, logged or not
+     * @param entryFirstMsgId the entry's first id, whether or not that message is logged
      */
     void set(int slot, long entryFirstMsgId, LoggedPart part) {
         messages[slot] = part.messages();
@@ -48,22 +48,25 @@ final class LoggedColumns {
         return timeMillis.get(slot);
     }
 
-    /** Of all its entries, trimmed or not. */
+    /** Returns the number of logged messages in the block, including trimmed ones. */
     long allMessages() {
         return allMessages;
     }
 
-    /** The first slot of which the log still holds something; past {@link #last()} if there is none. */
+    /**
+     * Returns the first slot that still has messages in the replay log. It is greater than {@link #last()} if there is
+     * none.
+     */
     int first() {
         return first;
     }
 
-    /** The last slot with logged messages. */
+    /** Returns the last slot with logged messages. */
     int last() {
         return last;
     }
 
-    /** The log holds nothing of the first slot any more. */
+    /** Advances past the first slot, whose messages have all been trimmed. */
     void dropFirst() {
         do {
             first++;

@@ -7,52 +7,52 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Which entries the replay log holds, by id and by time, without the database [LOG.md L17]: entries lie in order, so a search halves
- * blocks of {@link IndexBlock#ENTRIES} of them. The committer changes it, anyone asks. Guarded by the monitor of the {@link EntryIndex}
- * that it is part of, held for microseconds.
+ * Finds the entries of the replay log by id or time, without the database [LOG.md L17]. Entries are in order, so it
+ * uses a binary search over blocks of {@link IndexBlock#ENTRIES} entries. The committer changes it, and any thread may
+ * call the public methods. Guarded by the monitor of its {@link EntryIndex}, which is held only for microseconds.
  */
 public final class LoggedIndex {
     private final Object monitor;
-    /** Blocks with entries of which the log holds something. */
+    /** The blocks that have messages in the replay log. */
     private final LoggedBlocks blocks;
 
     private long trimmedThroughMsgId;
-    /** Of entries that nothing was trimmed of. */
+    /** The totals of the entries that have not been trimmed at all. */
     private long wholeMessages;
 
     private long wholeBytes;
-    /** What is left of the one entry that was trimmed in part. */
+    /** The remainder of the one entry that has been partly trimmed. */
     private long cutMessages;
 
     private long cutBytes;
 
     /**
-     * An entry that the log holds messages of.
+     * An entry with messages in the replay log.
      *
-     * @param commitNo its number
-     * @param firstMsgId the first id that it gave, to a logged message or another
-     * @param lastMsgId the last one
-     * @param messages how many messages of it the log holds
+     * @param commitNo its commit number
+     * @param firstMsgId its first message id, whether or not that message is logged
+     * @param lastMsgId its last message id
+     * @param messages the number of its messages in the replay log
      */
     public record LoggedEntry(long commitNo, long firstMsgId, long lastMsgId, long messages) {
-        /** Whether the log holds all that it brought. */
+        /** Returns whether all of the entry's messages are in the replay log. */
         public boolean isLoggedWhole() {
             return messages == lastMsgId - firstMsgId + 1;
         }
     }
 
     /**
-     * What may be trimmed: whole entries from the oldest on.
+     * A prefix of the replay log that can be trimmed.
      *
-     * @param throughMsgId the last id of the last of them; 0 if nothing is to go
-     * @param messages how many messages of the log that is
-     * @param sizeBytes their bytes
+     * @param throughMsgId the last id to trim; 0 if there is nothing to trim
+     * @param messages the number of logged messages in the prefix
+     * @param sizeBytes their total size
      */
     public record Cut(long throughMsgId, long messages, long sizeBytes) {
         public static final Cut NOTHING = new Cut(0, 0, 0);
     }
 
-    /** Told of each entry how many of its references the log gives up. */
+    /** Receives the number of references that a trim releases on each entry. */
     interface Release {
         void release(IndexBlock block, int slot, long references);
     }
@@ -62,7 +62,7 @@ public final class LoggedIndex {
         this.blocks = new LoggedBlocks(order);
     }
 
-    /** A new entry is in the block, its columns are set. */
+    /** Adds a new entry, whose columns in the block are already set. */
     void appended(IndexBlock block, LoggedPart part) {
         if (part.messages() > 0) {
             blocks.add(block);
@@ -72,9 +72,9 @@ public final class LoggedIndex {
     }
 
     /**
-     * All that is logged up to an id has left the log.
+     * Trims all logged messages up to an id.
      *
-     * @param messages how many those are, of the entries that they leave whole and of one that they may leave in part
+     * @param messages their number, including those of a partly trimmed last entry
      */
     void trim(long throughMsgId, long messages, long sizeBytes, Release release) {
         long leftMessages = wholeMessages + cutMessages - messages;
@@ -103,7 +103,7 @@ public final class LoggedIndex {
         dropEmptyCut();
     }
 
-    /** An entry of which the last messages are in no log may be cut so that nothing is left of it. */
+    /** Drops a partly trimmed entry if none of its remaining messages is logged. */
     private void dropEmptyCut() {
         if (cutMessages == 0
                 && !blocks.isEmpty()
@@ -112,7 +112,7 @@ public final class LoggedIndex {
         }
     }
 
-    /** It counts neither as whole nor as cut any more. */
+    /** Subtracts an entry from the totals. */
     private void takeOut(IndexBlock block, int slot) {
         if (isWhole(block, slot)) {
             wholeMessages -= columns(block).messages(slot);
@@ -131,9 +131,9 @@ public final class LoggedIndex {
     }
 
     /**
-     * Counts anew after a recovery.
+     * Rebuilds the index after a recovery.
      *
-     * @param messages how many the log holds
+     * @param messages the number of messages in the replay log
      */
     void recount(Iterable<IndexBlock> all, long throughMsgId, long messages, long sizeBytes) {
         blocks.clear();
@@ -165,7 +165,7 @@ public final class LoggedIndex {
         dropEmptyCut();
     }
 
-    /** How many messages of an entry the log holds. */
+    /** Returns how many of an entry's messages are in the replay log. */
     long held(IndexBlock block, int slot) {
         LoggedColumns columns = block.logged;
         if (columns == null || columns.messages(slot) == 0 || block.lastMsgId(slot) <= trimmedThroughMsgId) {
@@ -182,28 +182,31 @@ public final class LoggedIndex {
         return block.firstMsgId(slot) > trimmedThroughMsgId;
     }
 
-    /** All logged up to this id have left the log; 0 if none has. Any thread. */
+    /** Returns the id up to which the log has been trimmed, or 0. */
     public long trimmedThroughMsgId() {
         synchronized (monitor) {
             return trimmedThroughMsgId;
         }
     }
 
-    /** How many messages the log holds. Any thread. */
+    /** Returns the number of messages in the replay log. */
     public long messages() {
         synchronized (monitor) {
             return wholeMessages + cutMessages;
         }
     }
 
-    /** What they use of its quota, bytes. Any thread. */
+    /** Returns the replay log's quota usage. */
     public long sizeBytes() {
         synchronized (monitor) {
             return wholeBytes + cutBytes;
         }
     }
 
-    /** The oldest message that the log holds, as {@code trim} never ends between two logged ones; 0 if it is empty. Any thread. */
+    /**
+     * Returns the id of the oldest message, or 0 if the log is empty. It is exact, because a trim within an entry ends
+     * just before a logged message.
+     */
     public long oldestMsgId() {
         synchronized (monitor) {
             return blocks.isEmpty()
@@ -212,7 +215,7 @@ public final class LoggedIndex {
         }
     }
 
-    /** When it was taken in, milliseconds of the epoch; 0 if the log is empty. Any thread. */
+    /** Returns the oldest message's spooled time, in epoch milliseconds, or 0 if the log is empty. */
     public long oldestTimeMillis() {
         synchronized (monitor) {
             return blocks.isEmpty()
@@ -222,14 +225,14 @@ public final class LoggedIndex {
         }
     }
 
-    /** When the newest message that the log holds was taken in, milliseconds of the epoch; 0 if it is empty. Any thread. */
+    /** Returns the newest message's spooled time, in epoch milliseconds, or 0 if the log is empty. */
     public long newestTimeMillis() {
         synchronized (monitor) {
             return blocks.isEmpty() ? 0 : LoggedBlocks.lastTimeMillis(blocks.newest());
         }
     }
 
-    /** From which id on the log's messages were taken in at this time or later; 0 if none was. Any thread. */
+    /** Returns the id from which logged messages were spooled at or after this time, or 0 if there is none. */
     public long firstMsgIdAtOrAfter(long timeMillis) {
         synchronized (monitor) {
             IndexBlock block = blocks.firstReaching(timeMillis, LoggedBlocks::lastTimeMillis);
@@ -246,8 +249,8 @@ public final class LoggedIndex {
     }
 
     /**
-     * How many messages the log holds in a range of ids; of entries that the range cuts all are counted. As many steps as it has blocks.
-     * Any thread.
+     * Counts the logged messages in an id range. An entry that is partly in the range counts in full. The time taken is
+     * linear in the number of blocks.
      */
     public long count(long fromMsgIdExclusive, long throughMsgId) {
         synchronized (monitor) {
@@ -279,7 +282,7 @@ public final class LoggedIndex {
         return messages;
     }
 
-    /** The entries with messages in a range of ids, rising, at most {@code max}. Any thread. */
+    /** Returns up to {@code max} entries with messages in an id range, in ascending order. */
     public List<LoggedEntry> entries(long fromMsgIdExclusive, long throughMsgId, int max) {
         synchronized (monitor) {
             List<LoggedEntry> result = new ArrayList<>();
@@ -301,7 +304,7 @@ public final class LoggedIndex {
         }
     }
 
-    /** The entries with messages below an id, falling, at most {@code max}. Any thread. */
+    /** Returns up to {@code max} entries with messages below an id, in descending order. */
     public List<LoggedEntry> entriesBelow(long msgId, int max) {
         synchronized (monitor) {
             List<LoggedEntry> result = new ArrayList<>();
@@ -320,17 +323,17 @@ public final class LoggedIndex {
         }
     }
 
-    /** The oldest entries that have so many bytes together, or all. Any thread. */
+    /** Returns the cut of the oldest entries that total at least {@code sizeBytes}, or of all entries. */
     public Cut oldest(long sizeBytes) {
         return cut((block, slot, before) -> before.sizeBytes() < sizeBytes);
     }
 
-    /** The entries taken in before a time. Any thread. */
+    /** Returns the cut of the entries that were spooled before a time. */
     public Cut olderThan(long timeMillis) {
         return cut((block, slot, before) -> columns(block).timeMillis(slot) < timeMillis);
     }
 
-    /** The entries whose ids are all below this one. Any thread. */
+    /** Returns the cut of the entries whose ids are all below this one. */
     public Cut wholeBelow(long msgId) {
         return cut((block, slot, before) -> block.lastMsgId(slot) < msgId);
     }

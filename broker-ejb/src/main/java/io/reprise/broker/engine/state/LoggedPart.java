@@ -4,17 +4,17 @@ import io.reprise.broker.engine.log.MessageSlot;
 import java.util.List;
 
 /**
- * What one entry put into the replay log, whatever of it was trimmed since [LOG.md L11].
+ * The messages that one entry added to the replay log, including any that have since been trimmed [LOG.md L11].
  *
- * @param messages how many; 0 = the entry is not in the log, and nothing else is said
- * @param sizeBytes their bytes
- * @param timeMillis when they were taken in: all at once, as moved messages are never logged
- * @param firstMsgId the first of them
+ * @param messages their number; if it is 0, the other fields are meaningless
+ * @param sizeBytes their total size
+ * @param timeMillis their spooled time, which is the same for all because moved messages are never logged
+ * @param firstMsgId the id of the first
  */
 record LoggedPart(int messages, long sizeBytes, long timeMillis, long firstMsgId) {
     static final LoggedPart NONE = new LoggedPart(0, 0, 0, 0);
 
-    /** Of an entry with these messages. */
+    /** Summarises the logged messages among an entry's slots. */
     static LoggedPart of(List<MessageSlot> slots) {
         int messages = 0;
         long sizeBytes = 0;

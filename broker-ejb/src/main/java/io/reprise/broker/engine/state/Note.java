@@ -1,15 +1,16 @@
 package io.reprise.broker.engine.state;
 
 /**
- * What is exceptional about one message on one endpoint.
+ * The durable delivery state of one message on one endpoint. Most messages have none.
  *
- * @param attempts delivery attempts counted so far
- * @param presented the number of the attempt that is being made, as far as is on disk; 0 = none [LOG.md L24]
- * @param delayedUntilMillis when it may be delivered, milliseconds of the epoch; 0 = now
- * @param rootMsgId the message whose body it has, if it was moved; else 0 [LOG.md L13]
- * @param expirationMillis when a replayed copy expires, milliseconds of the epoch; 0 = never, or as its slot says
- * @param doubt 0 if it is not doubted; otherwise its strikes plus one
- * @param asOf the commit whose row was loaded; 0 for a new one
+ * @param attempts the delivery attempts counted so far
+ * @param presented the number of the attempt that the log marks as in progress; 0 if none [LOG.md L24]
+ * @param delayedUntilMillis the earliest delivery time, in epoch milliseconds; 0 means immediately
+ * @param rootMsgId the original whose body a moved message shares; otherwise 0 [LOG.md L13]
+ * @param expirationMillis a replayed copy's expiration time, in epoch milliseconds; 0 if it never expires or is not a
+ *     copy
+ * @param doubt 0 if the message is not marked as a suspect; otherwise its strikes plus one
+ * @param asOf the commit that the loaded checkpoint row reflects; 0 if it was not loaded
  */
 record Note(
         int attempts,
@@ -45,7 +46,7 @@ record Note(
         return new Note(attempts, presented, delayedUntilMillis, rootMsgId, atMillis, doubt, 0);
     }
 
-    /** Whether it says nothing. */
+    /** Returns whether all values are at their defaults, so that the note need not be stored. */
     boolean isPlain() {
         return attempts == 0
                 && presented == 0

@@ -6,14 +6,16 @@ import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
 /**
- * What is exceptional about messages on one endpoint; most have no note. A note read from a row already says what commits up to
- * its own did [LOG.md L15]. Not thread-safe: the committer's.
+ * The {@link Note}s of one backlog; most messages have none. A note loaded from a checkpoint already reflects all
+ * commits up to its {@code asOf} [LOG.md L15]. Used only by the committer thread.
  */
 final class Notes {
     private final PackedTable notes = new PackedTable(1);
     private final LongConsumer dirty;
 
-    /** @param dirty told the message whose note changed */
+    /**
+     * @param markDirty receives the id of each message whose note changes
+     */
     Notes(LongConsumer dirty) {
         this.dirty = dirty;
     }
@@ -53,7 +55,7 @@ final class Notes {
         dirty.accept(msgId);
     }
 
-    /** The message is gone. */
+    /** Removes the note of a message that has left the backlog. */
     void drop(long msgId, long commitNo) {
         if (!notes.isEmpty() && commitNo > of(msgId).asOf() && notes.remove(msgId) != null) {
             dirty.accept(msgId);

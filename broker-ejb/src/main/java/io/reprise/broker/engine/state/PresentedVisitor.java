@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.state;
 
-/** Sees a message and the number of the attempt that was being made. */
+/** Visits presented messages with the number of the attempt in progress. */
 @FunctionalInterface
 public interface PresentedVisitor {
     void visit(int generation, long msgId, int attempt);

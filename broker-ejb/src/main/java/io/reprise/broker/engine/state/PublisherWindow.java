@@ -4,18 +4,19 @@ import io.reprise.broker.model.message.MalformedWireException;
 import java.util.Arrays;
 
 /**
- * Which of a publisher's sequences were accepted: the highest, and which of the 1,024 below it [spec 1.2]. Not thread-safe.
+ * Tracks a publisher's accepted sequence numbers for duplicate detection: the highest, and a bitmap of the 1,024 below
+ * it. Not thread-safe.
  */
 public final class PublisherWindow {
-    /** How many sequences below the highest are remembered one by one. */
+    /** The number of sequences below the highest that are tracked individually. */
     public static final int WIDTH = 1024;
 
     private static final int WORDS = WIDTH / Long.SIZE;
 
-    /** Shared by all windows without a bit, so that an id that is used once stays small. Never written. */
+    /** Shared by all windows with no bits set, so that a publisher id that is used once stays small. Never modified. */
     private static final long[] EMPTY = new long[WORDS];
 
-    /** Bit {@code s % WIDTH} tells of sequence {@code s}, for the WIDTH sequences below the highest, which was accepted itself. */
+    /** Bit {@code s % WIDTH} is set if sequence {@code s} was accepted, for the WIDTH sequences below the highest. */
     private long[] accepted;
 
     private long highest;
@@ -42,17 +43,16 @@ public final class PublisherWindow {
         return new PublisherWindow(highest, Arrays.equals(words, EMPTY) ? EMPTY : words, asOf);
     }
 
-    /** What is known of a sequence. */
+    /** The status of a sequence number. */
     public enum Known {
         /** Not accepted yet. */
         NEW,
         /** Accepted before. */
         ACCEPTED,
-        /** Below the window: whether it was seen is no longer known. */
+        /** Below the window, so it is no longer known whether it was accepted. */
         BELOW_WINDOW
     }
 
-    /** What is known of {@code sequence}. */
     public Known known(long sequence) {
         if (sequence >= highest) {
             return sequence == highest ? Known.ACCEPTED : Known.NEW;
@@ -79,7 +79,7 @@ public final class PublisherWindow {
     }
 
     private void raise(long sequence) {
-        // no sum or difference here may pass the largest long: it is a sequence like any other
+        // Avoid overflow here: Long.MAX_VALUE is a valid sequence.
         if (sequence - WIDTH > highest) {
             Arrays.fill(accepted, 0);
         } else {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The windows of all publisher ids, least recently used first. Only the committer uses it. */
+/** The windows of all publisher ids, least recently used first. Used only by the committer thread. */
 final class Publishers {
     private final Map<String, PublisherWindow> windows = new LinkedHashMap<>();
 
@@ -35,7 +35,9 @@ final class Publishers {
         }
     }
 
-    /** A window from a later checkpoint stays, because the id was used again [LOG.md L15]. */
+    /**
+     * Removes a window, unless it comes from a later checkpoint, which means that the id was used again [LOG.md L15].
+     */
     void forget(String publisherId, long commitNo) {
         tableOf(publisherId).computeIfPresent(publisherId, (id, window) -> commitNo > window.asOf ? null : window);
     }

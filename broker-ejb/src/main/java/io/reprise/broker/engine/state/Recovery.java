@@ -25,9 +25,12 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Rebuilds a VPN's state: its checkpoint's rows, then the heads of the log's tail [LOG.md L9, L11, L15]. One thread. */
+/**
+ * Rebuilds a VPN's state from its checkpoint rows and the heads in the log's tail [LOG.md L9, L11, L15]. Not
+ * thread-safe.
+ */
 public final class Recovery {
-    /** A head may be as long as a third of its entry of 1 MB [LOG.md L4]: so many fit in memory whatever they hold. */
+    /** A head can be a third of a 1 MB entry [LOG.md L4]. This many fit in memory even in that case. */
     private static final int HEADS_A_READ = 128;
 
     private final VpnStore store;
@@ -42,20 +45,18 @@ public final class Recovery {
     }
 
     /**
-     * What was recovered.
+     * The result of a recovery.
      *
-     * @param state the fold
-     * @param originBits half of each {@code replicationGroupMsgId}
-     * @param foldedEntries how many entries of the tail were folded
+     * @param originBits the VPN's half of each {@code replicationGroupMsgId}
+     * @param appliedEntries the number of tail entries that were applied
      */
     public record Recovered(VpnState state, long originBits, long foldedEntries) {}
 
     /**
-     * Recovers.
+     * Recovers the state. If it fails, the VPN must not be served.
      *
-     * @throws BrokerException {@code LOG_INCOMPLETE} if the tail has a gap, {@code CORRUPT_ENTRY_HEAD} if it has a damaged
-     *     head, {@code CORRUPT_CHECKPOINT} if a
-     *     row is damaged or the log ends before the checkpoint: named, and nothing is served
+     * @throws BrokerException {@code LOG_INCOMPLETE} if the tail has a gap, {@code CORRUPT_ENTRY_HEAD} if it has a
+     *     damaged head, or {@code CORRUPT_CHECKPOINT} if a row is damaged or the log ends before the checkpoint
      */
     public static Recovered recover(VpnStore store) {
         return new Recovery(store, null).run();
@@ -88,7 +89,7 @@ public final class Recovery {
                             checkpoint.newestLoggedMsgId());
         }
         if (from > header.tailCommitNo() + 1) {
-            // of another log, or of a backup restored in part
+            // The checkpoint belongs to another log, or a backup was only partly restored.
             throw corruptCheckpoint(
                     "checkpoint begins at entry " + from + ", the log ends at " + header.tailCommitNo(), null);
         }
@@ -103,7 +104,10 @@ public final class Recovery {
         return new Recovered(state, header.originBits(), header.tailCommitNo() - from + 1);
     }
 
-    /** Whether the endpoint has it, or still has it, the fold says at its end [LOG.md L22]. */
+    /**
+     * Returns the backlog for a row. Whether the endpoint still has it is known only after the tail is applied [LOG.md
+     * L22].
+     */
     private Backlog backlog(long endpointId, long generation) {
         return state.endpointForLoad(endpointId).backlogForLoad((int) generation);
     }

@@ -12,12 +12,13 @@ import java.util.Set;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
- * What keeps entries of the log alive: messages on endpoints, messages that were moved and have the body of another [LOG.md L13],
- * messages in the replay log or the history, and prepared branches. Not thread-safe, but for {@link #entries()} and {@link #uploads()}: the committer's.
+ * Counts the references that keep log entries from being reclaimed: messages on endpoints, moved messages that share a
+ * body [LOG.md L13], messages in the replay log or the history, and prepared branches. Used only by the committer
+ * thread, except for {@link #entries()} and {@link #uploads()}.
  */
 final class References {
     private final EntryIndex entries = new EntryIndex();
-    /** Messages whose bodies moved ones have, and how many of those there are. */
+    /** For each original message, the number of moved messages that share its body. */
     private final PackedMap roots = new PackedMap();
 
     private final Roaring64NavigableMap history = new Roaring64NavigableMap();
@@ -32,16 +33,16 @@ final class References {
         recovering = true;
     }
 
-    /** The entries of the log; any thread. */
+    /** Returns the entry index. Safe to call from any thread. */
     EntryIndex entries() {
         return entries;
     }
 
     /**
-     * Notes a new entry, with a reference for each message on each endpoint that exists, and for each that is logged; whether it filled
-     * its block of the index.
+     * Adds a new entry, with one reference for each placement on an existing endpoint and each logged message. Returns
+     * whether the entry filled its index block.
      *
-     * @param endpointIds those that exist
+     * @param endpointIds the existing endpoints
      */
     boolean append(long commitNo, EntryHead head, int headBytes, int bodyBytes, Set<Long> endpointIds) {
         if (entries.knows(commitNo)) {
@@ -71,7 +72,7 @@ final class References {
         return full;
     }
 
-    /** Notes the uploads of these messages, and returns the flags that they give their entry. */
+    /** Records the uploads of these messages, and returns the resulting flags for their entry. */
     private int uploads(List<MessageSlot> slots) {
         for (MessageSlot slot : slots) {
             if (slot.body().upload() != null) {
@@ -96,13 +97,15 @@ final class References {
         return head.messages().get(head.messages().size() - 1).msgId();
     }
 
-    /** A message is on an endpoint; {@code rootMsgId} is that whose body it has, 0 if its own. */
+    /**
+     * Adds the references of a message on an endpoint. {@code rootMsgId} is the original whose body it shares, or 0.
+     */
     void refer(long msgId, long rootMsgId) {
         entries.refer(msgId);
         referRoot(rootMsgId);
     }
 
-    /** A moved message has this one's body; 0 = none. */
+    /** Adds a reference to the original of a moved message. Does nothing for 0. */
     void referRoot(long rootMsgId) {
         if (rootMsgId != 0) {
             roots.put(rootMsgId, roots.getOrDefault(rootMsgId, 0) + 1);
@@ -110,7 +113,7 @@ final class References {
         }
     }
 
-    /** A message left an endpoint. */
+    /** Releases the references of a message that has left an endpoint. */
     void release(long msgId, long rootMsgId) {
         entries.release(msgId);
         if (rootMsgId != 0) {
@@ -124,17 +127,17 @@ final class References {
         }
     }
 
-    /** A branch is prepared in this entry. */
+    /** Adds a reference to the entry in which a branch was prepared. */
     void referEntry(long commitNo) {
         entries.referEntry(commitNo);
     }
 
-    /** The branch prepared in this entry is decided. */
+    /** Releases that reference when the branch is committed or rolled back. */
     void releaseEntry(long commitNo) {
         entries.releaseEntry(commitNo);
     }
 
-    /** Whether a moved message has this one's body. */
+    /** Returns whether a moved message shares this message's body. */
     boolean isRoot(long msgId) {
         return roots.containsKey(msgId);
     }
@@ -159,7 +162,10 @@ final class References {
         return history.contains(msgId);
     }
 
-    /** All are to be counted anew, but those of the replay log, which has these totals; then {@link #buryUnreferenced}. */
+    /**
+     * Starts a recount by clearing all references except those of the replay log, which follow from its totals. {@link
+     * #endRecount} must follow.
+     */
     void forget(LogTotals log) {
         recovering = false;
         roots.clear();

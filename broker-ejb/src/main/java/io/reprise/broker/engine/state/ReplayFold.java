@@ -11,13 +11,13 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** What replays change on endpoints [LOG.md L21-L23]. Pure but for them. */
+/** Applies the replay effects to endpoints [LOG.md L21-L23]. It has no other side effects. */
 final class ReplayFold {
     private ReplayFold() {}
 
     /**
-     * @param placed told each message of which a copy came
-     * @param dropped told each backlog that is gone
+     * @param onCopied receives the id of each message that was copied
+     * @param onDropped receives each dropped backlog
      */
     static void apply(
             Effect effect,
@@ -56,7 +56,7 @@ final class ReplayFold {
         }
     }
 
-    /** The endpoint, if that replay is its last one. */
+    /** Returns the endpoint if this generation is its latest replay, otherwise null. */
     private static @Nullable EndpointState of(Map<Long, EndpointState> endpoints, long endpointId, int generation) {
         EndpointState endpoint = endpoints.get(endpointId);
         return endpoint != null && endpoint.replay().generation() == generation ? endpoint : null;

@@ -5,12 +5,12 @@ import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 
 /**
- * What an endpoint's backlogs use of its quota, bytes, by what they are for. A replay's steps move whole sums from one to another. Not
- * thread-safe: the committer's.
+ * An endpoint's usage in bytes, by backlog role. The steps of a replay move whole sums between roles. Used only by the
+ * committer thread.
  */
 final class SpoolBytes {
     private long live;
-    /** Those of the live ones that a replay has put there. */
+    /** The part of {@link #live} that a replay's copies use. */
     private long replayed;
 
     private long setAside;
@@ -24,7 +24,10 @@ final class SpoolBytes {
         return heldBack;
     }
 
-    /** Of all backlogs of one role, a replay's copies apart. */
+    /**
+     * Returns the bytes of all backlogs with a role. A replay's copies are counted separately from the other live
+     * messages.
+     */
     long of(Role role, boolean copies) {
         return switch (role) {
             case LIVE -> copies ? replayed : live - replayed;
@@ -33,7 +36,7 @@ final class SpoolBytes {
         };
     }
 
-    /** Bytes came into a backlog of this role, or left it. */
+    /** Adds a signed number of bytes to a role. */
     void add(Role role, boolean copies, long bytes) {
         switch (role) {
             case LIVE -> live += bytes;
@@ -43,7 +46,7 @@ final class SpoolBytes {
         replayed += copies ? bytes : 0;
     }
 
-    /** A replay began: what was live is set aside. */
+    /** Starts a replay, which sets the live bytes aside. */
     void start() {
         setAside = live;
         live = 0;
@@ -51,16 +54,16 @@ final class SpoolBytes {
         heldBack = 0;
     }
 
-    /** What was held back is live now. */
+    /** Makes the held-back bytes live. */
     void join() {
         live += heldBack;
         heldBack = 0;
     }
 
     /**
-     * The replay is complete: its copies and what was set aside are gone.
+     * Completes a replay, which drops its copies and the set-aside bytes.
      *
-     * @return by how much that changes what the VPN owes
+     * @return the change in the VPN's spool usage
      */
     long complete() {
         long change = -replayed;
@@ -69,7 +72,11 @@ final class SpoolBytes {
         return change;
     }
 
-    /** The replay came to nothing: its copies are gone, what was set aside and held back is live; the same answer. */
+    /**
+     * Fails a replay, which drops its copies and makes the set-aside and held-back bytes live.
+     *
+     * @return the change in the VPN's spool usage
+     */
     long fail() {
         long change = setAside - replayed;
         live += change + heldBack;
@@ -87,7 +94,7 @@ final class SpoolBytes {
         live = loadedLive;
     }
 
-    /** All but what is live, which its row has in a column of its own. */
+    /** Loads all sums except {@link #live}, which has its own column in the checkpoint row. */
     void load(WireReader in) {
         replayed = in.readVarLong();
         setAside = in.readVarLong();

@@ -9,23 +9,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What is on all endpoints of a VPN together, or held back from them for replays, and how many replays there are; kept in step by each of
- * them. Not thread-safe: the committer's. Means nothing while a recovery folds, and is counted anew at its end.
+ * A VPN's totals of live and held-back messages on all endpoints, and its counts of replays. Each endpoint updates
+ * them. They are invalid during recovery, and are recounted at its end. Used only by the committer thread.
  */
 final class SpoolTotals {
     private long messages;
     private long bytes;
     private long reservedBytes;
     private Map<ReplayState, Integer> replays = Map.of();
-    /** Endpoints changed since {@link #takeChanged}, each once. */
+    /** The endpoints that changed since {@link #takeChanged}, without duplicates. */
     private List<EndpointState> changed = new ArrayList<>();
 
-    /** What an endpoint holds is another; it says so once until it is taken. */
+    /** Registers a changed endpoint. Each endpoint calls this only once until its summary is taken. */
     void changed(EndpointState endpoint) {
         changed.add(endpoint);
     }
 
-    /** Those changed since this was last asked. */
+    /** Returns the endpoints that changed since the last call. */
     List<EndpointState> takeChanged() {
         if (changed.isEmpty()) {
             return List.of();
@@ -47,7 +47,7 @@ final class SpoolTotals {
         reservedBytes += count;
     }
 
-    /** The replay of an endpoint is in another state. */
+    /** Records a change in the state of an endpoint's replay. */
     void moveReplay(ReplayState from, ReplayState to) {
         if (from != to) {
             Map<ReplayState, Integer> counts = new EnumMap<>(ReplayState.class);
@@ -64,7 +64,7 @@ final class SpoolTotals {
         }
     }
 
-    /** An endpoint is gone with what is on it. */
+    /** Subtracts a deleted endpoint from the totals. */
     void leave(EndpointState gone) {
         messages -= gone.owedMessages();
         bytes -= gone.sizeBytes() + gone.heldBackBytes();
@@ -85,7 +85,7 @@ final class SpoolTotals {
         }
     }
 
-    /** How many endpoints have a replay in each state, but for those that have none; never changed afterwards. */
+    /** Returns an immutable count of the endpoints in each replay state, except {@code NONE}. */
     Map<ReplayState, Integer> replays() {
         return replays;
     }

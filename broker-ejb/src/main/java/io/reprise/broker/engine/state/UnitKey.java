@@ -2,7 +2,7 @@ package io.reprise.broker.engine.state;
 
 import io.reprise.broker.model.publish.BranchId;
 
-/** Names a part of the state that has a checkpoint row of its own [LOG.md L15]. */
+/** Identifies a part of the state that has its own checkpoint row [LOG.md L15]. */
 sealed interface UnitKey {
     /** One chunk of a lane. */
     record ChunkKey(long endpointId, int generation, int lane, long base) implements UnitKey {}
@@ -10,10 +10,10 @@ sealed interface UnitKey {
     /** An endpoint's totals. */
     record TotalKey(long endpointId) implements UnitKey {}
 
-    /** What is exceptional about one message on one endpoint. */
+    /** One message's {@link Note} on one endpoint. */
     record NoteKey(long endpointId, int generation, long msgId) implements UnitKey {}
 
-    /** Everything a backlog had that its endpoint no longer has. */
+    /** All rows of a dropped backlog. */
     record DroppedBacklogKey(long endpointId, int generation) implements UnitKey {}
 
     /** One publisher's window. */
@@ -28,6 +28,6 @@ sealed interface UnitKey {
     /** A full block of the entry index. */
     record BlockKey(long firstCommitNo) implements UnitKey {}
 
-    /** Everything a deleted endpoint had. */
+    /** All rows of a deleted endpoint. */
     record DeletedEndpointKey(long endpointId) implements UnitKey {}
 }

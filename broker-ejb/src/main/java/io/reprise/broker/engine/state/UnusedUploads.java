@@ -27,7 +27,7 @@ public final class UnusedUploads {
         }
     }
 
-    /** The transaction of an upload was rejected or put into an entry, which may not be stored yet. */
+    /** Records that an upload's transaction was rejected or added to an entry, which may not be stored yet. */
     public synchronized void decided(UploadRef upload) {
         decided.add(upload);
     }
@@ -36,7 +36,7 @@ public final class UnusedUploads {
         return List.copyOf(decided);
     }
 
-    /** The entries of these {@link #decided} uploads have been applied, or will never be. */
+    /** Records that the entries of these {@link #decided} uploads have been applied, or never will be. */
     public synchronized void settled(List<UploadRef> uploads) {
         for (UploadRef upload : uploads) {
             if (decided.remove(upload) && !referenced.remove(upload)) {

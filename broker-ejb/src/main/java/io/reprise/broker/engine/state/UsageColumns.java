@@ -16,7 +16,9 @@ final class UsageColumns {
     /** References released since the measurement. Not stored: recovery derives it from the backlogs. */
     final PackedColumn releases = PackedColumn.zeros(IndexBlock.ENTRIES);
 
-    /** @param ids how many message ids the entry gave */
+    /**
+     * @param ids the number of message ids that the entry assigned
+     */
     void set(int slot, int ids, EntryUsage usage) {
         long waste = usage.storedBytes() - usage.neededBytes();
         otherBytes.set(slot, usage.storedBytes() - usage.bodyBytes());

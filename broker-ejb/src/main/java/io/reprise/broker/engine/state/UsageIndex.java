@@ -31,7 +31,7 @@ final class UsageIndex {
         return neededBytes;
     }
 
-    /** Takes an entry out of the sums before it changes. */
+    /** Subtracts an entry from the sums before it changes. */
     void subtract(IndexBlock block, int slot) {
         storedBytes -= block.storedBytes(slot);
         neededBytes -= block.neededBytes(slot);
@@ -48,7 +48,7 @@ final class UsageIndex {
         }
     }
 
-    /** Whether the entry is wasteful, or may be. */
+    /** Returns whether the entry is, or may be, wasteful. */
     private boolean isDue(IndexBlock block, int slot) {
         return block.isAlive(slot)
                 && (block.has(slot, IndexBlock.UNMEASURED)
@@ -77,13 +77,13 @@ final class UsageIndex {
         return due.size() + changed.size();
     }
 
-    /** Begins a recount by assuming that all of an entry's messages have died since it was measured. */
+    /** Begins a recount by assuming that all of an entry's messages were released since it was measured. */
     void beginRecount(IndexBlock block, int slot) {
         long messages = block.neededMessages(slot);
         block.usage.releases.set(slot, messages > 1 ? messages : 0);
     }
 
-    /** A recount found a reference to a message. */
+    /** Records that a recount found a reference to a message. */
     void found(IndexBlock block, int slot, long msgId) {
         if (block.usage.releases.get(slot) > 0 && !recounted.contains(msgId)) {
             recounted.addLong(msgId);

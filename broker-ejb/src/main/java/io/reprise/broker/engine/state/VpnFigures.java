@@ -4,19 +4,18 @@ import io.reprise.broker.model.replay.ReplayState;
 import java.util.Map;
 
 /**
- * A state's figures after one entry. Immutable: made by the committer, read by anyone.
+ * An immutable summary of a VPN's state after one entry. The committer creates it, and any thread may read it.
  *
- * @param lastCommitNo number of the last entry
- * @param lastMsgId the last id given
- * @param spooledMessages references on all endpoints
- * @param spooledBytes their bytes
- * @param reservedBytes what prepared branches will add to them
- * @param reservedLogBytes what prepared branches will add to the replay log
- * @param logEntries entries stored
- * @param preparedBranches branches undecided
+ * @param lastCommitNo the number of the last entry
+ * @param lastMsgId the last assigned message id
+ * @param spooledMessages the messages on all endpoints, counted once per endpoint
+ * @param spooledBytes their total size
+ * @param reservedBytes the bytes that prepared branches will add to endpoints
+ * @param reservedLogBytes the bytes that prepared branches will add to the replay log
+ * @param logEntries the number of stored entries
+ * @param preparedBranches the number of in-doubt branches
  * @param oldestPreparedCommitNo the entry that prepared the oldest of them; 0 if there are none
- * @param replays how many endpoints have a replay in each state, but for those that have none
- * @param replayLog what the replay log holds
+ * @param replays the number of endpoints in each replay state, except {@code NONE}
  */
 public record VpnFigures(
         long lastCommitNo,
@@ -30,7 +29,7 @@ public record VpnFigures(
         long oldestPreparedCommitNo,
         Map<ReplayState, Integer> replays,
         LogFigures replayLog) {
-    /** Those of a state as it is now; the committer's thread. */
+    /** Summarises a state. Must be called on the committer thread. */
     public static VpnFigures of(VpnState state) {
         return new VpnFigures(
                 state.lastCommitNo(),
@@ -54,7 +53,7 @@ public record VpnFigures(
         return oldest;
     }
 
-    /** Endpoints whose replay is under way. */
+    /** Returns the number of endpoints with a running replay. */
     public int runningReplays() {
         return replays.entrySet().stream()
                 .filter(entry -> entry.getKey().isRunning())

@@ -35,18 +35,20 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The durable state of a VPN: the fold of its log. {@link #apply} is pure but for this object: no I/O, clock, settings or
- * randomness, so live operation and recovery run the same code [LOG.md L3, L12]. Touched by one thread: the committer, or
- * before it the recovery; only {@link #entries()} and {@link #sessions()} may be read by others.
+ * The durable state of a VPN, computed by applying its log entries in order. {@link #apply} is deterministic: it uses
+ * no I/O, clock, settings or randomness, so normal operation and recovery run the same code [LOG.md L3, L12].
+ *
+ * <p>Used by one thread: first by recovery, and then by the committer. Other threads may use only {@link #entries()},
+ * {@link #sessions()} and {@link #uploads()}.
  */
 public final class VpnState {
     /**
-     * No endpoint: where the newest retained message of each subject is placed, so that its entry is kept [spec 3.1]. Its backlog is saved
-     * and recovered like an endpoint's.
+     * The id of the pseudo endpoint that holds each subject's newest retained message, so that its entry is kept
+     * [LOG.md L27]. Its backlog is checkpointed and recovered like any other.
      */
     public static final long SNAPSHOTS = 0;
 
-    /** With {@link #SNAPSHOTS}. */
+    /** Includes {@link #SNAPSHOTS}. */
     private final Map<Long, EndpointState> endpoints = new HashMap<>();
 
     private final Publishers publishers = new Publishers();
@@ -58,7 +60,7 @@ public final class VpnState {
     private final References references = new References();
     private final DroppedBacklogs dropped = new DroppedBacklogs(references);
     private final DirtyUnits dirty = new DirtyUnits();
-    /** Counts for no quota. */
+    /** Has its own totals, so that snapshots count against no quota. */
     private final EndpointState snapshots =
             new EndpointState(SNAPSHOTS, new SpoolTotals(), key -> dirty.mark(key, lastCommitNo()));
 
@@ -68,8 +70,9 @@ public final class VpnState {
     private long nextEndpointId = 1;
     private long recoveredHistoryFloor = Checkpoint.NO_HISTORY_FLOOR;
     /**
-     * False while a recovery folds: what keeps entries alive, and what branches hold, is counted once at its end, from the sets
-     * themselves. Folding it would be wrong: what a branch decided long ago lets go may be held by a later one, whose row is loaded.
+     * False during recovery, which counts references and branch reservations only once, at its end, from the final
+     * state. Counting them entry by entry would be wrong: an old branch could release a reservation that a later,
+     * checkpointed branch holds.
      */
     private boolean countsReferences = true;
 
@@ -78,7 +81,7 @@ public final class VpnState {
     }
 
     /**
-     * Folds one entry. Entries come in the order of their numbers.
+     * Applies one entry. Entries must be applied in commit order.
      *
      * @param bodyBytes the length of its body
      */
@@ -103,7 +106,7 @@ public final class VpnState {
         }
     }
 
-    /** Folds an entry whose encoded head is not at hand. */
+    /** Applies an entry whose encoded head length is not known. */
     public void apply(long commitNo, EntryHead head, int bodyBytes) {
         apply(commitNo, head, EntryCodec.encode(head).length, bodyBytes);
     }
@@ -189,7 +192,7 @@ public final class VpnState {
         endpoint.addBytes(removed.generation(), -removed.sizeBytes(), commitNo);
     }
 
-    /** A replay put a copy of the message on an endpoint. */
+    /** Adds the reference for a copy that a replay put on an endpoint. */
     private void copied(long msgId) {
         if (countsReferences) {
             references.refer(msgId, 0);
@@ -202,7 +205,9 @@ public final class VpnState {
         }
     }
 
-    /** Lets go of so many messages at most that are nowhere any more, but keep their entries; whether there are more. */
+    /**
+     * Releases the entry references of up to {@code max} messages of dropped backlogs, and returns whether more remain.
+     */
     public boolean letGoOfDropped(int max) {
         return dropped.letGo(max);
     }
@@ -239,7 +244,7 @@ public final class VpnState {
     }
 
     private void deleteEndpoint(long endpointId, long commitNo) {
-        nextEndpointId = Math.max(nextEndpointId, endpointId + 1); // a log repair may have discarded its creation
+        nextEndpointId = Math.max(nextEndpointId, endpointId + 1); // A log repair may have discarded its creation.
         EndpointState gone = endpoints.remove(endpointId);
         if (gone != null) {
             totals.leave(gone);
@@ -252,13 +257,13 @@ public final class VpnState {
         return references;
     }
 
-    /** Begins a fold over a checkpoint: nothing is counted until {@link #endRecovery}. */
+    /** Starts recovery from a checkpoint. References are not counted until {@link #endRecovery}. */
     void beginRecovery() {
         countsReferences = false;
         references.beginRecovery();
     }
 
-    /** Counts what keeps each entry alive, from the sets themselves: exact whatever the checkpoint contained. */
+    /** Recounts all references from the recovered state, so that they are exact whatever the checkpoint contained. */
     void endRecovery() {
         countsReferences = true;
         references.forget(log);
@@ -278,31 +283,31 @@ public final class VpnState {
         totals.recount(endpoints());
     }
 
-    /** What an endpoint holds, or with {@link #SNAPSHOTS} what {@link #snapshots} does. */
+    /** Returns an endpoint's state, or null. For {@link #SNAPSHOTS}, it returns {@link #snapshots}. */
     public @Nullable EndpointState endpoint(long endpointId) {
         return endpoints.get(endpointId);
     }
 
-    /** Tells the figures of each endpoint on which something has changed since this was last called. */
+    /** Passes the summary of each endpoint that has changed since the last call to the listener. */
     public void tellChanged(BiConsumer<Long, EndpointFigures> told) {
         for (EndpointState changed : totals.takeChanged()) {
             told.accept(changed.id(), changed.takeFigures());
         }
     }
 
-    /** All endpoints. */
+    /** Returns all endpoints, without the pseudo endpoint for snapshots. */
     public Collection<EndpointState> endpoints() {
         List<EndpointState> result = new ArrayList<>(endpoints.values());
         result.remove(snapshots);
         return result;
     }
 
-    /** The newest retained message of each subject. */
+    /** Returns the pseudo endpoint that holds each subject's newest retained message. */
     public EndpointState snapshots() {
         return snapshots;
     }
 
-    /** The records of client sessions; may be read by any thread. */
+    /** Returns the records of client sessions, which any thread may read. */
     public SessionTable sessions() {
         return sessions;
     }
@@ -321,7 +326,7 @@ public final class VpnState {
         return publishers.excessChannels(limit, max);
     }
 
-    /** Whether a prepared branch holds this publisher's sequence: whether it was accepted is not decided yet. */
+    /** Returns whether a prepared branch holds this publisher sequence, so that its acceptance is still undecided. */
     public boolean isPrepared(PublisherAccepted sequence) {
         return branches.holds(sequence);
     }
@@ -343,22 +348,22 @@ public final class VpnState {
         heuristics.put(outcome.xid(), outcome);
     }
 
-    /** Whether a prepared branch acknowledges this message. */
+    /** Returns whether a prepared branch acknowledges this message. */
     public boolean isInDoubt(AckRef ack) {
         return branches.isInDoubt(ack);
     }
 
-    /** Whether a moved message has this one's body: its entry keeps that [LOG.md L13]. */
+    /** Returns whether a moved message shares this message's body, which must therefore be kept [LOG.md L13]. */
     public boolean isRoot(long msgId) {
         return references.isRoot(msgId);
     }
 
-    /** Whether the history of its subject held a message at the last checkpoint [LOG.md L28]. */
+    /** Returns whether a message was in its subject's history at the last checkpoint [LOG.md L28]. */
     public boolean isInHistory(long msgId) {
         return references.isInHistory(msgId);
     }
 
-    /** The {@linkplain Checkpoint#historyFloor() history floor} of the checkpoint that was recovered. */
+    /** Returns the {@linkplain Checkpoint#historyFloor() history floor} of the recovered checkpoint. */
     public long recoveredHistoryFloor() {
         return recoveredHistoryFloor;
     }
@@ -367,37 +372,37 @@ public final class VpnState {
         recoveredHistoryFloor = msgId;
     }
 
-    /** May be used by any thread. */
+    /** Returns the tracker of unused uploads, which any thread may use. */
     public UnusedUploads uploads() {
         return references.uploads();
     }
 
-    /** The entries of the log; may be read by any thread. */
+    /** Returns the entry index, which any thread may read. */
     public EntryIndex entries() {
         return references.entries();
     }
 
-    /** How many endpoints have a replay in each state, but for those that have none. */
+    /** Returns the number of endpoints in each replay state, except {@code NONE}. */
     Map<ReplayState, Integer> replays() {
         return totals.replays();
     }
 
-    /** Messages on all endpoints; one on three of them counts three times. */
+    /** Returns the number of messages on all endpoints. A message on three endpoints counts three times. */
     public long spooledMessages() {
         return totals.messages();
     }
 
-    /** What they use of the VPN's quota, bytes. */
+    /** Returns the VPN's spool usage. */
     public long spooledBytes() {
         return totals.bytes();
     }
 
-    /** What messages of prepared branches will use of it, bytes. */
+    /** Returns the spool quota that prepared branches have reserved. */
     public long reservedBytes() {
         return totals.reservedBytes();
     }
 
-    /** What messages of prepared branches will use of the replay log's quota, bytes. */
+    /** Returns the replay log quota that prepared branches have reserved. */
     public long reservedLogBytes() {
         return branches.reservedLogBytes();
     }
@@ -414,7 +419,7 @@ public final class VpnState {
         return lastTimeMillis;
     }
 
-    /** Totals of the replay log. */
+    /** Returns the replay log's totals. */
     public LogTotals log() {
         return log;
     }

@@ -1,4 +1,4 @@
-/** The state of a VPN as the fold of its log. */
+/** The in-memory state of a VPN, which is computed from its log, and the checkpoints and recovery of that state. */
 @NullMarked
 package io.reprise.broker.engine.state;
 
