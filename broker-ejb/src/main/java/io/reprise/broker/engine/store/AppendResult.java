@@ -3,24 +3,23 @@ package io.reprise.broker.engine.store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How writing an entry ended.
+ * The outcome of writing a log entry.
  *
- * @param kind the end
- * @param reason for people; null when committed
+ * @param reason a human-readable cause; null if the entry was committed
  */
 public record AppendResult(Kind kind, @Nullable String reason) {
-    /** The ends. */
+    /** The possible outcomes. */
     public enum Kind {
         /** The row is on disk. */
         COMMITTED,
         /**
-         * Another owner holds the slot, or the VPN: nothing more can be written. The entry itself may have been stored in a slot that
-         * the new owner has already emptied; who waits for it is to be told that its outcome is unknown.
+         * Another owner has taken the commit number or the VPN, so nothing more can be written. The entry may have been
+         * stored and already reclaimed by the new owner, so its operations must be reported as unknown.
          */
         FENCED,
-        /** A definite no of a reachable server; the slot is closed. */
+        /** The database definitely rejected the entry. An empty entry has taken its commit number. */
         REFUSED,
-        /** Given up while the outcome was unknown. */
+        /** The retries were stopped while the outcome was unknown. */
         ABANDONED
     }
 

@@ -5,17 +5,20 @@ import java.util.function.Consumer;
 import org.hibernate.StatelessSession;
 import org.hibernate.Transaction;
 
-/** One try to bring an entry into its slot. Throws what the database or the change threw. */
+/** Makes one attempt to insert a log entry. Exceptions of the database or of a configuration change propagate. */
 @FunctionalInterface
 interface Attempt {
-    /** One autocommit statement [LOG.md L1]. */
+    /** Inserts the entry with one autocommit statement [LOG.md L1]. */
     Attempt INSERT = StatelessSession::insert;
 
     void run(StatelessSession session, LogEntry entry);
 
     /**
-     * One transaction of the change and the entry [LOG.md L6]: the entry last, so that its slot is locked briefly. A change that was
-     * made by an earlier try, of unknown outcome, may trip over its own rows: then too the slot says what happened.
+     * Returns an action that writes a configuration change and the entry in one transaction [LOG.md L6]. The entry is
+     * inserted last, so that its row is locked only briefly.
+     *
+     * <p>If an earlier attempt with an unknown outcome did commit, the change may collide with its own rows. The row
+     * stored under the commit number then shows what happened.
      */
     static Attempt withConfiguration(Consumer<ConfigurationWrites> change) {
         return (session, entry) -> {
@@ -39,7 +42,7 @@ interface Attempt {
         }
     }
 
-    /** Writes at once, in the session's transaction. */
+    /** Executes each write immediately, in the session's transaction. */
     record Writes(StatelessSession session) implements ConfigurationWrites {
         @Override
         public void insert(Object entity) {
@@ -57,7 +60,10 @@ interface Attempt {
         }
     }
 
-    /** The change itself failed, and not the entry: a duplicate key in it says nothing about the slot. */
+    /**
+     * A failure of the configuration change rather than of the entry. A duplicate key here does not show whether the
+     * commit number is taken.
+     */
     final class ChangeFailure extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -65,7 +71,7 @@ interface Attempt {
             super(SqlFailure.text(cause), cause);
         }
 
-        /** Whether it will fail again. */
+        /** Returns whether a retry would fail in the same way. */
         boolean isDefinite() {
             return SqlFailure.of(this) != SqlFailure.UNCLEAR;
         }

@@ -4,13 +4,14 @@ import io.reprise.broker.model.store.Checkpoint;
 import java.util.List;
 
 /**
- * What one checkpoint transaction writes.
+ * The rows that one checkpoint transaction writes and deletes.
  *
- * @param checkpoint the VPN's own row, with {@code tail_from}, the lowest commit that is not yet in every row [LOG.md L15]
- * @param upserts entities of {@code io.reprise.broker.model.store} to insert or replace, by their key
- * @param deletes entities of which only the key counts, to delete if there
- * @param deletedEndpoints endpoints of which every derived row goes, before the upserts
- * @param droppedBacklogs backlogs of endpoints of which every row goes, before the upserts
+ * @param checkpoint the VPN's checkpoint row, whose {@code tail_from} is the oldest commit that is not fully
+ *     checkpointed [LOG.md L15]
+ * @param upserts entities of {@code io.reprise.broker.model.store} to insert or replace by key
+ * @param deletes entities to delete if they exist; only their keys are used
+ * @param deletedEndpoints endpoints whose checkpoint rows are all deleted before the upserts
+ * @param droppedBacklogs backlogs whose rows are all deleted before the upserts
  */
 public record CheckpointBatch(
         Checkpoint checkpoint,
@@ -18,6 +19,6 @@ public record CheckpointBatch(
         List<Object> deletes,
         List<Long> deletedEndpoints,
         List<DroppedBacklog> droppedBacklogs) {
-    /** A backlog that its endpoint no longer has. */
+    /** Identifies a backlog that its endpoint has discarded. */
     public record DroppedBacklog(long endpointId, int generation) {}
 }

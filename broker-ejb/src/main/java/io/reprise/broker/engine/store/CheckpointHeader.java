@@ -4,10 +4,10 @@ import io.reprise.broker.model.store.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a recovery begins and ends.
+ * The start and the end of a recovery.
  *
- * @param originBits the VPN's random origin, half of its {@code replicationGroupMsgId}s
- * @param checkpoint the VPN's checkpoint row; null if there was none yet: fold from commit 1
- * @param tailCommitNo the last entry there is, this takeover's opening entry
+ * @param originBits the VPN's random origin, which forms half of each {@code replicationGroupMsgId}
+ * @param checkpoint the VPN's checkpoint row; null if there is none yet, in which case recovery starts at commit 1
+ * @param tailCommitNo the last entry of the log, which is this takeover's opening entry
  */
 public record CheckpointHeader(long originBits, @Nullable Checkpoint checkpoint, long tailCommitNo) {}

@@ -26,7 +26,10 @@ import org.hibernate.StatelessSession;
 import org.hibernate.query.MutationQuery;
 import org.jspecify.annotations.Nullable;
 
-/** Writes what was copied from the state, and loads it at a recovery [LOG.md L15]. Background and recovering thread. */
+/**
+ * Writes checkpoints of the in-memory state, and loads them for recovery [LOG.md L15]. Used by background tasks and the
+ * recovering thread.
+ */
 final class Checkpoints {
     private static final List<Class<?>> DERIVED = List.of(
             EndpointTotal.class,
@@ -52,8 +55,9 @@ final class Checkpoints {
     }
 
     /**
-     * Rows of deleted endpoints and dropped backlogs go first, in transactions of their own, since they may be many: nothing loads them any more, with or
-     * without the rest of the batch.
+     * Writes a batch. The rows of deleted endpoints and dropped backlogs may be many, so they are deleted first, in
+     * separate transactions. This is safe because recovery ignores them, whether or not the rest of the batch is
+     * written.
      */
     void write(CheckpointBatch batch) {
         batch.deletedEndpoints().forEach(endpoint -> deleteRows(OF_AN_ENDPOINT, endpoint, null));
@@ -77,7 +81,9 @@ final class Checkpoints {
         return byType.entrySet();
     }
 
-    /** @param generation of one backlog only; null for all of the endpoint */
+    /**
+     * @param generation the backlog whose rows are deleted; null for all backlogs of the endpoint
+     */
     private void deleteRows(List<String> tables, long endpointId, @Nullable Integer generation) {
         for (String table : tables) {
             int[] deleted = {ROWS_A_DELETE};
@@ -119,7 +125,10 @@ final class Checkpoints {
         });
     }
 
-    /** In key order, never all in memory. The snapshot stays open for the while; nobody writes these rows during a recovery. */
+    /**
+     * Streams the rows in key order, without holding them all in memory. The database snapshot stays open meanwhile,
+     * which is harmless because these rows are not written during recovery.
+     */
     private void stream(StatelessSession session, Class<?> type, Consumer<Object> rows) {
         try (ScrollableResults<?> all = session.createSelectionQuery(
                         "from " + type.getSimpleName() + " e where e.vpn = :vpn", type)

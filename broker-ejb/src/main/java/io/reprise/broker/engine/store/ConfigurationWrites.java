@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.store;
 
 /**
- * What a change of configuration writes: entities of {@code io.reprise.broker.model.store}, in the transaction of its log entry
- * [LOG.md L6]. Committer thread only; what it throws rolls everything back.
+ * Writes the entities ({@code io.reprise.broker.model.store}) of a configuration change in the transaction of its log
+ * entry [LOG.md L6]. Any exception rolls the whole transaction back. Used only by the committer thread.
  */
 public interface ConfigurationWrites {
     void insert(Object entity);

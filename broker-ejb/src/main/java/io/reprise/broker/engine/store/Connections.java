@@ -4,13 +4,16 @@ import io.reprise.broker.model.logging.SafeLogger;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** Ways to end a connection. */
+/** Helpers for closing and aborting JDBC connections. */
 final class Connections {
     private static final System.Logger LOG = SafeLogger.of(Connections.class);
 
     private Connections() {}
 
-    /** Cuts it, so that whoever waits on it fails; its pool finds it dead. Any thread. */
+    /**
+     * Aborts a connection, so that a call blocked on it fails and the pool detects it as dead. May be called from any
+     * thread.
+     */
     static void cut(Connection connection) {
         try {
             connection.abort(Runnable::run);
@@ -19,19 +22,22 @@ final class Connections {
         }
     }
 
-    /** The driver's own connection under a pool's wrapper, which may lock while a statement runs: a lock nobody could cut. */
+    /**
+     * Returns the driver's connection behind a pool's wrapper. The wrapper may hold a lock while a statement runs,
+     * which would block an abort.
+     */
     static Connection physical(Connection pooled) throws SQLException {
         Connection driver = pooled.getMetaData().getConnection();
         return driver == null ? pooled : driver;
     }
 
-    /** Ends one that is broken or in an unknown state, and gives it back to its pool, which drops it. */
+    /** Aborts a connection that is broken or in an unknown state, and returns it to its pool, which drops it. */
     static void discard(Connection connection) {
         cut(connection);
         giveBack(connection);
     }
 
-    /** Gives it back to its pool. */
+    /** Returns a connection to its pool. A failure is only logged. */
     static void giveBack(Connection connection) {
         try {
             connection.close();

@@ -21,8 +21,8 @@ import org.hibernate.cfg.AvailableSettings;
 import org.hibernate.jpa.HibernatePersistenceProvider;
 
 /**
- * The database with the broker's schema in it, checked and brought to this version's form; gives out the store of each VPN. Made
- * and closed by the engine, not by a container [LOG.md L29]. Thread-safe.
+ * The broker's database: checks its settings, migrates the schema and opens the store of each VPN. The engine, not the
+ * container, creates and closes it [LOG.md L29]. Thread-safe.
  */
 public final class Database implements VpnCatalog {
     private static final System.Logger LOG = SafeLogger.of(Database.class);
@@ -68,18 +68,20 @@ public final class Database implements VpnCatalog {
     }
 
     /**
-     * Over a server's datasource, which must be {@code jta=false} and is not closed here.
+     * Opens the database through an application server's datasource, which must have {@code jta=false} and is not
+     * closed by this class.
      *
-     * @throws BrokerException if it cannot be reached, refuses the user, or has settings that would lose messages
+     * @throws BrokerException if the database is unreachable, rejects the user, or has settings that could lose
+     *     messages
      */
     public static Database over(DataSource pool, DatabaseOptions options) {
         return new Database(pool, options, PoolSize::ofServer, () -> {});
     }
 
     /**
-     * With a pool of its own, in a plain JVM.
+     * Opens the database with a private connection pool, for use outside an application server.
      *
-     * @throws BrokerException as {@link #over}
+     * @throws BrokerException in the same cases as {@link #fromDataSource}
      */
     public static Database connect(String jdbcUrl, String user, String password, DatabaseOptions options) {
         PlainPool pool = PlainPool.open(jdbcUrl, user, password, options);

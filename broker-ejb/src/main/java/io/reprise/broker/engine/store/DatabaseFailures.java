@@ -4,16 +4,19 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import java.util.Set;
 
-/** Words a failed start for people: one clear line. */
+/** Converts database failures at start-up into errors with a readable one-line message. */
 final class DatabaseFailures {
-    /** Wrong user or password 1045 and 1698, no right to the schema 1044, to a table 1142, to a statement 1227, host 1130. */
+    /**
+     * MariaDB errors: wrong user or password (1045, 1698); no privilege for the schema (1044), a table (1142) or a
+     * statement (1227); host not allowed (1130).
+     */
     private static final Set<Integer> DENIED = Set.of(1044, 1045, 1130, 1142, 1227, 1698);
 
     private static final int UNKNOWN_SCHEMA = 1049;
 
     private DatabaseFailures() {}
 
-    /** A failure of the database in the catalogue's words; any other as it is. */
+    /** Converts a database failure to a {@link BrokerException}. Other runtime exceptions are returned unchanged. */
     static RuntimeException translated(Exception failure) {
         if (SqlFailure.sqlCause(failure) == null && failure instanceof RuntimeException other) {
             return other;

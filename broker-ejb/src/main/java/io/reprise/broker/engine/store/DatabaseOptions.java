@@ -5,13 +5,14 @@ import io.reprise.broker.engine.configuration.EngineKeys;
 import java.time.Duration;
 
 /**
- * How long the store waits for what.
+ * The timeouts of the store.
  *
- * @param liveOwnerWait how long a start waits for a live owner to go, a just killed one for instance [LOG.md L10]
- * @param ownerSilence after how long without a sign of life an owner no longer counts as live; whole seconds
- * @param answerTimeout how long a statement may take before its connection is given up
- * @param idleTransaction how long a transaction may lie idle, its process paused, before the database rolls it back [LOG.md L1];
- *     whole seconds
+ * @param liveOwnerWait how long a start waits for the current owner to release the VPN, for example one that was just
+ *     killed [LOG.md L10]
+ * @param ownerSilence how long an owner may be silent before it is considered dead; whole seconds
+ * @param answerTimeout how long a statement may take before its connection is abandoned
+ * @param idleTransaction how long a transaction may be idle, for example in a paused process, before the database rolls
+ *     it back [LOG.md L1]; whole seconds
  */
 public record DatabaseOptions(
         Duration liveOwnerWait, Duration ownerSilence, Duration answerTimeout, Duration idleTransaction) {
@@ -19,7 +20,7 @@ public record DatabaseOptions(
         return from(Configuration.defaults());
     }
 
-    /** As configured. */
+    /** Reads the options from the broker's configuration. */
     public static DatabaseOptions from(Configuration configuration) {
         return new DatabaseOptions(
                 configuration.millis(EngineKeys.LIVE_OWNER_WAIT),

@@ -26,12 +26,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How the rows of one derived table are inserted or replaced, many in one batch. Hibernate would ask for each row whether it is
- * there: with several hundred rows a checkpoint that costs more than the rows.
+ * Upserts and deletes the rows of one checkpoint table in JDBC batches. Hibernate would first query each row's
+ * existence, which costs more than the writes when a checkpoint has several hundred rows.
  *
  * <p>The table and its columns are read from the entity's mapping.
  *
- * @param fields the persistent fields, those of the primary key first
+ * @param fields the persistent fields, starting with the primary key
  */
 record DerivedTable(String name, List<Field> fields) {
     private static final Map<Class<?>, DerivedTable> ALL = Stream.<Class<?>>of(
@@ -56,7 +56,7 @@ record DerivedTable(String name, List<Field> fields) {
     }
 
     /**
-     * @throws IllegalArgumentException if checkpoints do not write such rows
+     * @throws IllegalArgumentException if checkpoints do not write entities of this type
      */
     static DerivedTable of(Class<?> type) {
         DerivedTable table = ALL.get(type);
@@ -70,7 +70,7 @@ record DerivedTable(String name, List<Field> fields) {
         batch(connection, upsertSql(), fields.size(), rows);
     }
 
-    /** Rows that are not there are passed over. */
+    /** Deletes rows by key, and skips those that do not exist. */
     void delete(Connection connection, List<?> rows) throws SQLException {
         batch(connection, deleteSql(), keys(), rows);
     }

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the log's rows, each call one short statement [LOG.md L11, L18]. Any thread. */
+/** Reads log entries with short statements [LOG.md L11, L18]. May be used from any thread. */
 final class EntryReader {
     private static final String HEADS = """
             select new LogEntry(e.vpn, e.commitNo, e.epoch, e.nonce, e.firstMsgId, e.lastMsgId,
@@ -33,7 +33,7 @@ final class EntryReader {
                 .getResultList());
     }
 
-    /** Sizes first, so that no head is sent that the caller has no room for. */
+    /** Queries the sizes first, so that heads beyond the caller's byte limit are not transferred. */
     List<LogEntry> heads(List<Long> commitNos, long maxBytes) {
         List<Long> wanted = within(commitNos, maxBytes);
         if (wanted.isEmpty()) {
@@ -75,7 +75,7 @@ final class EntryReader {
         return result;
     }
 
-    /** Sizes first, so that no body is sent that the caller has no room for. */
+    /** Queries the sizes first, so that bodies beyond the caller's byte limit are not transferred. */
     List<LogEntry> entries(long fromCommitNo, int maxEntries, long maxBytes) {
         if (maxEntries == 1) {
             LogEntry entry = sessions.call(session ->

@@ -8,9 +8,12 @@ import org.hibernate.StatelessSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the log's entries, one after the other, over the pinned connection. What goes well takes one statement here; all else
- * is settled by a {@link SlotContest}. Once fenced or given up it writes nothing more: then the slot's content is not known
- * here, and only a new takeover can tell. Committer thread; {@link #giveUp()} any thread.
+ * Writes log entries in sequence over the committer's connection. A successful write takes one statement, and {@link
+ * AppendRetry} handles every failure.
+ *
+ * <p>After it is fenced or abandoned, the writer writes nothing more: it cannot know what is stored under the last
+ * commit number, and only a new takeover can find out. Used only by the committer thread, except for {@link
+ * #abandon()}.
  */
 final class EntryWriter {
     private final PinnedLink link;
@@ -44,18 +47,18 @@ final class EntryWriter {
         return AppendResult.committed();
     }
 
-    /** Opens the connection ahead of the first entry, so that the limits are known. */
+    /** Opens the connection before the first entry, so that the size limit is known. */
     void open() throws SQLException {
         link.open();
     }
 
-    /** Ends a wait for the database; this writer has written its last. */
+    /** Stops waiting for the database. The writer writes nothing more. May be called from any thread. */
     void giveUp() {
         givenUp.countDown();
         link.cut();
     }
 
-    /** After the committer has ended. */
+    /** Closes the connection. Must be called only after the committer has stopped. */
     void close() {
         givenUp.countDown();
         link.close();

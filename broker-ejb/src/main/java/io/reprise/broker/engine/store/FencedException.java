@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.store;
 
-/** Another owner has taken the VPN over: this one steps down at once [LOG.md L7, L8]. */
+/** Signals that another owner has taken over the VPN. This broker must step down at once [LOG.md L7, L8]. */
 public final class FencedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -56,7 +56,9 @@ final class HeartbeatConnection {
         }
     }
 
-    /** Releases the lock, runs the last work and returns the connection to its pool. Does nothing while disconnected. */
+    /**
+     * Releases the lock, runs the given work and returns the connection to its pool. Does nothing while disconnected.
+     */
     void close(Work last) {
         Connection connection = pooled;
         if (connection == null) {

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The store of one VPN in one epoch: hands each question to the class that answers it. */
+/** The MariaDB store of one VPN for one ownership epoch. It delegates each operation to a specialised class. */
 class JpaVpnStore implements VpnStore {
     private final SlotMark opening;
     private final String vpn;

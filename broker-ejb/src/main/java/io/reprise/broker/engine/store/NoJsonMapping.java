@@ -5,8 +5,8 @@ import org.hibernate.type.descriptor.java.JavaType;
 import org.hibernate.type.format.FormatMapper;
 
 /**
- * Keeps Hibernate from looking for a JSON library, and from failing at start where it finds an API without one. No attribute is
- * mapped to JSON: settings are text to the store.
+ * Keeps Hibernate from looking for a JSON library, which fails at start-up if the JSON API is present without an
+ * implementation. No attribute is mapped to JSON, because the store treats settings as text.
  */
 final class NoJsonMapping implements FormatMapper {
     @Override

@@ -8,12 +8,16 @@ import org.hibernate.StatelessSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The origins of VPNs, and whether one is of the database that it is found in [spec 1.2]. A database loaded from a dump has another
- * mark than it had; each of its VPNs then gets a new origin, since those who go on with the database that was dumped give the same ids to other messages.
- * Within the caller's transaction.
+ * Creates the origins of VPNs, and detects when a VPN was restored from a dump (see docs/backup.md).
+ *
+ * <p>Each database has a mark, which changes when it is loaded from a dump. Its VPNs then get new origins, because the
+ * original database may assign the same ids to other messages. All methods run in the caller's transaction.
  */
 final class Origins {
-    /** When the database wrote the row of its mark, in microseconds; NULL if there is no mark. */
+    /**
+     * SQL for the database's mark: the time at which its {@code database_mark} row was written, in microseconds, or
+     * NULL without that row.
+     */
     static final String MARK =
             "(SELECT CAST(UNIX_TIMESTAMP(ROW_START) * 1000000 AS SIGNED) FROM database_mark WHERE id = 1)";
 
@@ -26,10 +30,10 @@ final class Origins {
     }
 
     /**
-     * Mints a new origin if the VPN's is not of this database.
+     * Gives the VPN a new origin if its current one was created under another database mark.
      *
-     * @param openingCommitNo the entry that it begins with
-     * @return whether it did
+     * @param openingCommitNo the first entry of the new origin
+     * @return whether the origin was replaced
      */
     static boolean renewIfRestored(StatelessSession session, String vpn, long openingCommitNo) {
         Long mark = mark(session);

@@ -14,9 +14,11 @@ import org.hibernate.jdbc.Work;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows that an owner lives: a named lock of the database, held by a connection of its own [LOG.md L10]. The database gives it up
- * when the connection ends, or when its owner was silent for {@link DatabaseOptions#ownerSilence()} (its process is stopped). Only
- * courtesy between brokers: what keeps the log safe is its key. Thread-safe.
+ * A MariaDB named lock, held on a dedicated connection, that shows that a VPN's owner is alive [LOG.md L10]. The
+ * database releases it when the connection ends, or after {@link DatabaseOptions#ownerSilence()} without activity, as
+ * when the process is paused.
+ *
+ * <p>The lock is only advisory. The log's primary key is what prevents two writers. Thread-safe.
  */
 final class OwnerLock implements AutoCloseable {
     private static final Pattern PLAIN = Pattern.compile("[a-z0-9._-]+");
@@ -45,15 +47,15 @@ final class OwnerLock implements AutoCloseable {
         return "reprise:" + schema + ":" + unmistakable(vpn);
     }
 
-    /** The database takes names of locks for the same whatever their case, and bounds their length. */
+    /** Hashes names that could collide, because lock names are case-insensitive and limited in length. */
     private static String unmistakable(String vpn) {
         return PLAIN.matcher(vpn).matches() ? vpn : "#" + UUID.nameUUIDFromBytes(vpn.getBytes(StandardCharsets.UTF_8));
     }
 
     /**
-     * Takes the lock.
+     * Acquires the lock.
      *
-     * @return null if another held it for the whole of {@code wait}
+     * @return null if another broker held it throughout {@link DatabaseOptions#liveOwnerWait()}
      */
     static @Nullable OwnerLock take(DataSource dataSource, String schema, String vpn, DatabaseOptions options)
             throws SQLException {

@@ -4,8 +4,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The waits between attempts of one piece of work: short at first, then up to half a second; over at once when it is given up. An
- * interrupt does not end a wait; it is put back on the thread by {@link #close()} [LOG.md L29]. One thread.
+ * Exponential backoff between the attempts of one operation, up to half a second. A wait ends at once when the
+ * operation is abandoned. An interrupt does not end it, and {@link #close()} restores the thread's interrupt status
+ * [LOG.md L29]. Not thread-safe.
  */
 final class Patience implements AutoCloseable {
     private static final long FIRST_MILLIS = 10;
@@ -19,7 +20,7 @@ final class Patience implements AutoCloseable {
         this.givenUp = givenUp;
     }
 
-    /** Waits before the next attempt, not at all before the first; false when given up. */
+    /** Waits until the next attempt is due; the first is due at once. Returns false if the operation was abandoned. */
     boolean goOn() {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(nextMillis);
         nextMillis = nextMillis == 0 ? FIRST_MILLIS : Math.min(LONGEST_MILLIS, nextMillis * 2);

@@ -12,11 +12,11 @@ import org.hibernate.StatelessSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The committer's one connection, kept, and the session over it [LOG.md L1]. The committer's thread opens, uses and drops it; any
- * thread may cut it.
+ * The committer's dedicated database connection and its Hibernate session [LOG.md L1]. Only the committer thread opens,
+ * uses and closes it, but any thread may abort it.
  */
 final class PinnedLink {
-    /** For everything in an insert but head and body, generously. */
+    /** A generous allowance for the parts of an insert other than head and body. */
     private static final long PACKET_OVERHEAD_BYTES = 8_192;
 
     private final DataSource dataSource;
@@ -34,13 +34,16 @@ final class PinnedLink {
         this.vpn = vpn;
     }
 
-    /** The session of the open link; null if it must be opened first. */
+    /** Returns the session, or null if the connection must be opened first. */
     @Nullable
     StatelessSession session() {
         return session;
     }
 
-    /** The largest head and body together, bytes, by the server's setting when the link was last opened [LOG.md L3]. */
+    /**
+     * Returns the size limit for head plus body, from {@code max_allowed_packet} when the connection was last opened
+     * [LOG.md L3].
+     */
     long maxRowBytes() {
         return maxRowBytes;
     }
@@ -74,7 +77,10 @@ final class PinnedLink {
         return open;
     }
 
-    /** What a slot holds now, null if nothing; waits for those that are just writing it. The link is open. */
+    /**
+     * Returns the identity of the entry stored under a commit number, or null if there is none. Waits for a concurrent
+     * insert of that row. The connection must be open.
+     */
     @Nullable
     SlotMark read(long commitNo) throws SQLException {
         try (PreparedStatement query = connection()
@@ -88,7 +94,7 @@ final class PinnedLink {
         }
     }
 
-    /** Makes a statement under way fail, and every later one. Any thread. */
+    /** Makes the running statement and all later ones fail. May be called from any thread. */
     void cut() {
         cut = true;
         Connection open = physical;
@@ -97,12 +103,12 @@ final class PinnedLink {
         }
     }
 
-    /** Ends a connection of which nothing is known any more. */
+    /** Discards a connection whose state is unknown. */
     void drop() {
         end(true);
     }
 
-    /** Gives the connection back in good order. */
+    /** Returns a healthy connection to the pool. */
     void close() {
         end(false);
     }

@@ -6,8 +6,8 @@ import io.reprise.broker.model.error.BrokerException;
 import javax.sql.DataSource;
 
 /**
- * The pool of a plain JVM; in a server the server's own is used and this class never loaded. Sets what the datasource of a
- * server has to say itself [LOG.md L1].
+ * The connection pool for a broker outside an application server; inside one, this class is never loaded. It sets the
+ * driver properties that a server's datasource must otherwise declare [LOG.md L1].
  */
 final class PlainPool {
 
@@ -21,7 +21,7 @@ final class PlainPool {
     }
 
     /**
-     * @throws BrokerException if not even one connection can be made
+     * @throws BrokerException if the first connection cannot be opened
      */
     static PlainPool open(String jdbcUrl, String user, String password, DatabaseOptions options) {
         HikariConfig config = new HikariConfig();
@@ -32,7 +32,7 @@ final class PlainPool {
         config.setMaximumPoolSize(PoolSize.configured());
         config.setMinimumIdle(1);
         config.setConnectionTimeout(BORROW_TIMEOUT_MILLIS);
-        // One try at once: a wrong password or a server that is away shows in its own words.
+        // Connect once immediately, so that a wrong password or an unreachable server is reported with its own error.
         config.setInitializationFailTimeout(1);
         config.addDataSourceProperty("useServerPrepStmts", "true");
         config.addDataSourceProperty("tcpKeepAlive", "true");

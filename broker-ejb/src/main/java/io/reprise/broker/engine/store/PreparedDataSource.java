@@ -8,11 +8,11 @@ import java.util.logging.Logger;
 import javax.sql.DataSource;
 
 /**
- * Lends connections of a pool, each set up for this broker and by that known to live. Thread-safe. An interrupt does not break the
- * borrowing off; it is there again afterwards [LOG.md L29].
+ * Borrows connections from a pool and applies the broker's session settings, which also proves that they are alive. A
+ * pending interrupt does not abort the borrowing, and is restored afterwards [LOG.md L29]. Thread-safe.
  */
 final class PreparedDataSource implements DataSource {
-    /** A pool that was idle while its database restarted may hand out one dead connection after the other. */
+    /** A pool that was idle during a database restart may return many dead connections in a row. */
     private static final int TRIES = 30;
 
     private final DataSource pool;
@@ -63,7 +63,7 @@ final class PreparedDataSource implements DataSource {
         }
     }
 
-    /** Without validation a pool hands out the same dead connection for ever after its database was restarted. */
+    /** Without validation, a pool keeps returning the same dead connection after a database restart. */
     private static SQLException onlyDeadOnes(SQLException failure) {
         SQLException found = new SQLException(
                 "The datasource returned " + TRIES

@@ -6,9 +6,14 @@ import java.util.Set;
 import org.hibernate.StatelessSession;
 
 /**
- * Takes back the room of dead entries [LOG.md L16, L18]. Kept whatever is asked: opening entries, since their slots must stay
- * taken [L7]; the last entry, by which the tail is found and the owner knows its log again [L9]; and all that a recovery would
- * fold. A background thread.
+ * Deletes and rewrites log entries to free their space [LOG.md L16, L18]. Used by background tasks.
+ *
+ * <p>These entries are never deleted, even on request:
+ * <ul>
+ *   <li>opening entries, whose commit numbers must stay taken [LOG.md L7];
+ *   <li>the last entry, which marks the tail and lets the owner recognise its log [LOG.md L9];
+ *   <li>entries that recovery would apply.
+ * </ul>
  */
 final class Reclaim {
     private static final int ROWS_A_STATEMENT = 100;
@@ -17,9 +22,6 @@ final class Reclaim {
     private final String vpn;
     private final Set<Long> openings;
 
-    /**
-     * @param openings the slots of all opening entries
-     */
     Reclaim(OwnerWrites writes, Set<Long> openings) {
         this.writes = writes;
         this.vpn = writes.vpn();
@@ -46,7 +48,10 @@ final class Reclaim {
                 .executeUpdate();
     }
 
-    /** Number, nonce, ids and times stay; so does an entry that is another than the one meant. */
+    /**
+     * Replaces the heads and bodies of entries, and keeps their commit numbers, nonces, ids and times. A row with a
+     * different nonce is left unchanged.
+     */
     void rewrite(List<LogEntry> compacted) {
         writes.inTransaction(session -> compacted.forEach(entry -> rewrite(session, entry)));
     }

@@ -15,8 +15,8 @@ import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.resolver.MigrationResolver;
 
 /**
- * Brings the schema to this version's form. The migrations are named here, one by one, since looking for them would need to know how
- * each server's class loader keeps its files. Two nodes may start at once: one waits for the other.
+ * Migrates the schema to the current version. The migrations are listed explicitly, because scanning for them would
+ * depend on each server's class loader. If two nodes start together, one waits for the other.
  */
 final class SchemaMigration {
     private static final String HISTORY = "reprise_schema_history";
@@ -38,7 +38,7 @@ final class SchemaMigration {
     private SchemaMigration() {}
 
     /**
-     * @throws BrokerException if the user may not, or the schema is a newer version's
+     * @throws BrokerException if the user lacks privileges, or the schema belongs to a newer version
      */
     static void run(DataSource dataSource, boolean galera) {
         // Flyway's lock covers only one Galera member, and a race with another broker fails in many ways.

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Checks all of a database's settings at start-up, and those that affect durability from then on [LOG.md L1, L9]. */
+/** Checks all database settings at start-up, and afterwards those that affect durability [LOG.md L1, L9]. */
 final class ServerCheck {
-    /** An entry has up to 1 MB and more if one message is that large; a chunk has 1 MiB. */
+    /** An entry has up to 1 MB, or more for a single large message. An upload chunk has 1 MiB. */
     private static final long LEAST_PACKET_BYTES = 4L << 20;
 
     private static final long AMPLE_REDO_LOG_BYTES = 1_000_000_000L;
@@ -32,10 +32,10 @@ final class ServerCheck {
     private ServerCheck() {}
 
     /**
-     * Checks everything.
+     * Runs all checks.
      *
-     * @return what is slow or risky but allowed, for people
-     * @throws BrokerException naming each setting that would lose messages, its value and what is allowed
+     * @return warnings about settings that are slow or risky, but allowed
+     * @throws BrokerException listing each setting that could lose messages, with its actual and allowed values
      */
     static List<String> run(Connection connection) throws SQLException {
         ServerCheck check = new ServerCheck();
@@ -134,7 +134,10 @@ final class ServerCheck {
         }
     }
 
-    /** The way to own VPNs is chosen at start-up, and a member with replication switched off would keep its commits to itself. */
+    /**
+     * The ownership mechanism is chosen at start-up, and a Galera member with replication switched off would not
+     * replicate its commits.
+     */
     private void cluster(boolean galera) {
         if (isOn("wsrep_on") != galera) {
             problem("wsrep_on", value("wsrep_on"), (galera ? "ON" : "OFF") + ", as when the broker started");

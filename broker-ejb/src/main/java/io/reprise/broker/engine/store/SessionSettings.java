@@ -7,7 +7,10 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
 
-/** What every connection is set to, whatever the pool or the server says [LOG.md L1]: safety must not hang on a URL. */
+/**
+ * The settings applied to every connection, whatever the pool's and the server's defaults [LOG.md L1]. Safety must not
+ * depend on the JDBC URL.
+ */
 final class SessionSettings {
     private final DatabaseOptions options;
     private final String statement;
@@ -17,9 +20,8 @@ final class SessionSettings {
     SessionSettings(DatabaseOptions options, boolean galera) {
         this.galera = galera;
         this.options = options;
-        // Waiting for a lock ends before the connection is given up, so that the reason is known. Strict mode
-        // everywhere:
-        // without it a value too long would be cut in silence.
+        // A lock wait must time out before the connection does, so that the cause is known. Without strict mode, a
+        // value that is too long would be truncated silently.
         statement = "SET SESSION sql_mode = 'STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION', innodb_lock_wait_timeout = "
                 + Math.max(1, options.answerTimeout().toSeconds() / 2)
                 + ", idle_write_transaction_timeout = "

@@ -8,8 +8,8 @@ import org.hibernate.StatelessSession;
 import org.hibernate.Transaction;
 
 /**
- * Short pieces of work on connections of the pool, for everything but the committer's appends. Any thread. Failures of the database
- * come out as {@link StoreUnavailableException}.
+ * Runs short database operations on pooled connections; only the committer's appends bypass it. Database failures are
+ * thrown as {@link StoreUnavailableException}. May be used from any thread.
  */
 final class Sessions {
     private final SessionFactory factory;
@@ -18,7 +18,7 @@ final class Sessions {
         this.factory = factory;
     }
 
-    /** Statements that commit each for itself. */
+    /** Runs work in autocommit mode. */
     <T> T call(Function<StatelessSession, T> work) {
         try (StatelessSession session = factory.openStatelessSession()) {
             return work.apply(session);
@@ -27,7 +27,7 @@ final class Sessions {
         }
     }
 
-    /** One transaction, rolled back explicitly when the work throws. */
+    /** Runs work in one transaction, and rolls it back if the work throws. */
     <T> T inTransaction(Function<StatelessSession, T> work) {
         return call(session -> {
             Transaction transaction = session.beginTransaction();
@@ -43,9 +43,10 @@ final class Sessions {
     }
 
     /**
-     * One transaction of the VPN's owner [LOG.md L8]. The guard must really change the row, and keeps it locked until the commit.
+     * Runs work in a transaction that first checks the owner's epoch [LOG.md L8]. The check must really update the
+     * owner's row, which stays locked until the commit.
      *
-     * @throws FencedException if the epoch is over; nothing was done
+     * @throws FencedException if the epoch has ended; nothing was written
      */
     void guarded(String vpn, long epoch, Consumer<StatelessSession> work) {
         inTransaction(session -> {
@@ -62,7 +63,9 @@ final class Sessions {
         });
     }
 
-    /** Rolls back after a failure, which stays the one to report. */
+    /**
+     * Rolls back after a failure. If the rollback also fails, its exception is added to the original one as suppressed.
+     */
     static void rollback(Transaction transaction, RuntimeException failure) {
         try {
             if (transaction.isActive() || transaction.getStatus().canRollback()) {

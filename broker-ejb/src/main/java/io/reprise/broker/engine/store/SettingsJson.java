@@ -12,29 +12,32 @@ import jakarta.json.JsonObjectBuilder;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Settings of an endpoint, a replay log, a VPN or an object of it as their row holds them: the JSON object of the management API. */
+/**
+ * Converts the settings of endpoints, replay logs, VPNs and VPN objects to and from their stored form, which is the
+ * JSON object of the management API.
+ */
 public final class SettingsJson {
-    /** Made once: to find the provider takes longer than to write an object. */
+    /** Created once, because looking up the JSON provider takes longer than writing an object. */
     private static final JsonBuilderFactory BUILDERS = Json.createBuilderFactory(Map.of());
 
     private SettingsJson() {}
 
-    /** As stored. */
+    /** Returns the stored form of an endpoint's settings. */
     public static String write(EndpointSettings settings) {
         return write(settings.toMap());
     }
 
-    /** As stored. */
+    /** Returns the stored form of a VPN's settings. */
     public static String write(VpnSettings settings) {
         return write(settings.toMap());
     }
 
-    /** As stored. */
+    /** Returns the stored form of a replay log's settings. */
     public static String write(ReplayLogSettings settings) {
         return write(settings.toMap());
     }
 
-    /** As stored. */
+    /** Returns the stored form of a VPN object's attributes. */
     public static String write(AttributeValues values) {
         return write(values.toStoredMap());
     }
@@ -53,22 +56,22 @@ public final class SettingsJson {
         return object.build().toString();
     }
 
-    /** As stored by any version: what is missing has its default. */
+    /** Parses an endpoint's settings as stored by any version. Missing attributes get their defaults. */
     public static EndpointSettings read(EndpointKind kind, String json) {
         return EndpointSettings.defaults(kind).with(values(json));
     }
 
-    /** As stored by any version: what is missing has its default. */
+    /** Parses a VPN's settings as stored by any version. Missing attributes get their defaults. */
     public static VpnSettings readVpn(String json) {
         return VpnSettings.DEFAULTS.with(values(json));
     }
 
-    /** As stored by any version: what is missing has its default. */
+    /** Parses a replay log's settings as stored by any version. Missing attributes get their defaults. */
     public static ReplayLogSettings readReplayLog(String json) {
         return ReplayLogSettings.DEFAULTS.with(values(json));
     }
 
-    /** As stored by any version: what is missing is as in {@code defaults}. */
+    /** Parses attributes as stored by any version. Missing ones are taken from {@code defaults}. */
     public static AttributeValues readInto(AttributeValues defaults, String json) {
         return defaults.with(values(json));
     }

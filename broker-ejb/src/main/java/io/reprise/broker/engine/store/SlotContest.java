@@ -15,17 +15,20 @@ import org.hibernate.StatelessSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings one entry into its slot after a first try failed, or finds out who is in it [LOG.md L2].
+ * Retries the insert of a log entry until it is known what is stored under its commit number [LOG.md L2]. The outcome
+ * of each insert decides the next step:
+ * <ul>
+ *   <li>Success: {@code COMMITTED}.
+ *   <li>Duplicate key: read the row. Our own entry means {@code COMMITTED} and another owner's means {@code FENCED}. If
+ *       there is no row, insert again.
+ *   <li>Definite rejection: insert again. After three rejections, insert an empty filler entry instead; once that is
+ *       stored, the result is {@code REFUSED}.
+ *   <li>Any other error: reconnect, and insert again if the previous entry is still ours. Otherwise the result is
+ *       {@code FENCED} [LOG.md L9].
+ * </ul>
  *
- * <pre>
- *   send ── done ──────────────▶ COMMITTED (the closing entry: REFUSED)
- *    │ ├── duplicate key ── read the slot: own ▶ COMMITTED, closing ▶ REFUSED, foreign ▶ FENCED, empty ▶ send
- *    │ ├── definite no ──── three times ▶ send an empty closing entry instead, else ▶ send
- *    │ └── anything else ── new connection; slot N−1 not ours ▶ FENCED [L9], else ▶ send
- *    └── given up ────────▶ ABANDONED
- * </pre>
- *
- * That a row is absent never counts as evidence: the same bytes are sent again until the key answers. One use, committer thread.
+ * <p>If the caller stops the retries, the result is {@code ABANDONED}. A missing row never proves anything, so the same
+ * bytes are sent until the primary key decides. Each instance is used once, by the committer thread.
  */
 final class SlotContest {
     private static final System.Logger LOG = SafeLogger.of(SlotContest.class);
@@ -50,13 +53,13 @@ final class SlotContest {
         this.sending = entry;
     }
 
-    /** Never to be sent: only its slot gets closed. */
+    /** Rejects the entry: from now on, only the filler entry is sent for its commit number. */
     void refuse(String why) {
         reason = why;
         sending = closing;
     }
 
-    /** Goes on after a failed first try. */
+    /** Handles a failed insert. Returns the final result, or null if another attempt is needed. */
     @Nullable
     AppendResult failed(Exception failure) {
         if (failure instanceof ChangeFailure change && change.isDefinite()) {
@@ -83,7 +86,7 @@ final class SlotContest {
         return AppendResult.of(Kind.ABANDONED, "Stopped retrying entry " + entry.commitNo() + ": " + reason);
     }
 
-    /** What the slot holds when it was settled as committed or refused. */
+    /** Returns the identity of the entry that was stored, given a result of {@code COMMITTED} or {@code REFUSED}. */
     SlotMark settled(AppendResult result) {
         return SlotMark.of(result.kind() == Kind.COMMITTED ? entry : closing);
     }
@@ -175,7 +178,7 @@ final class SlotContest {
         return null;
     }
 
-    /** Once per change of cause. */
+    /** Logs a failure only when its cause differs from the previous one. */
     private void note(Exception failure) {
         String text = SqlFailure.text(failure);
         if (!text.equals(reason)) {

@@ -3,11 +3,10 @@ package io.reprise.broker.engine.store;
 import io.reprise.broker.model.store.LogEntry;
 
 /**
- * What a slot of the log holds, by the two numbers that tell one entry from another.
+ * Identifies the entry stored under a commit number.
  *
- * @param commitNo the slot
- * @param epoch who wrote it
- * @param nonce which of its entries
+ * @param epoch the ownership epoch that wrote the entry
+ * @param nonce distinguishes entries of the same epoch
  */
 record SlotMark(long commitNo, long epoch, long nonce) {
     static SlotMark of(LogEntry entry) {

@@ -4,22 +4,23 @@ import java.sql.SQLException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a failed statement tells about its effect [LOG.md L2]. */
+/** Classifies a failed statement by what is known about its effect [LOG.md L2]. */
 enum SqlFailure {
-    /** A row of that key is there. */
+    /** A row with that key exists. */
     DUPLICATE_KEY,
-    /** The server, or the client before it sent anything, said no for a reason that will not go away. */
+    /** The server, or the client before sending anything, rejected the statement for a permanent reason. */
     REFUSED,
-    /** Nothing is known, or the reason will pass: to be tried again over a new connection. */
+    /** The outcome is unknown or the cause is transient. The statement should be retried on a new connection. */
     UNCLEAR;
 
     private static final int DUPLICATE_ENTRY = 1062;
     private static final int DEADLOCK = 1213;
 
     /**
-     * Errors of a reachable server that pass: too many connections 1040 and 1203, not ready 1047, shutting down 1053, lock wait
-     * timeout 1205, read-only 1290 and 1836, interrupted 1317, deadlock 1213, killed 1927 and 3100, statement timeout 1969; and a full
-     * or failing disk, with which the empty entry that closes the slot could not be written either: 1021, 1026, 1030, 1114.
+     * Transient errors of a reachable server: too many connections (1040, 1203), not ready (1047), shutting down
+     * (1053), lock wait timeout (1205), read-only (1290, 1836), interrupted (1317), deadlock (1213), killed (1927,
+     * 3100) and statement timeout (1969). A full or failing disk (1021, 1026, 1030, 1114) also counts, because an empty
+     * filler entry could not be written either.
      */
     private static final Set<Integer> PASSING =
             Set.of(1021, 1026, 1030, 1040, 1047, 1053, 1114, 1203, 1205, 1213, 1290, 1317, 1836, 1927, 1969, 3100);
@@ -41,7 +42,10 @@ enum SqlFailure {
         return cause != null && cause.getErrorCode() == DEADLOCK;
     }
 
-    /** The database's own exception under those of pools and Hibernate; null if there is none. */
+    /**
+     * Returns the innermost {@link SQLException}, beneath the wrappers of pools and Hibernate, or null if there is
+     * none.
+     */
     static @Nullable SQLException sqlCause(Throwable failure) {
         SQLException found = null;
         int depth = 0;
@@ -53,7 +57,9 @@ enum SqlFailure {
         return found;
     }
 
-    /** In one line, and without the connection's number, so that a repeated cause has the same text. */
+    /**
+     * Returns the error message on one line and without the connection id, so that a repeated cause has the same text.
+     */
     static String text(Throwable failure) {
         SQLException cause = sqlCause(failure);
         Throwable shown = cause == null ? failure : cause;

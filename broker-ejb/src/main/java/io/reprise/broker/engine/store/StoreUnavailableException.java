@@ -3,7 +3,7 @@ package io.reprise.broker.engine.store;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 
-/** The database did not answer, or not usably. What was asked may be asked again. */
+/** Signals that the database gave no usable answer. The operation may be retried. */
 public final class StoreUnavailableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -11,7 +11,7 @@ public final class StoreUnavailableException extends RuntimeException {
         super(message, cause);
     }
 
-    /** Returns the error for a caller whose read of {@code what} failed. */
+    /** Returns the error for a caller that failed to read the named resource. */
     public BrokerException readFailure(String what) {
         return new BrokerException(ErrorCode.DATABASE_UNAVAILABLE, what + " could not be read: " + getMessage(), this);
     }

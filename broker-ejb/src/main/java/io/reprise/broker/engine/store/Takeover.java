@@ -9,8 +9,9 @@ import java.util.List;
 import org.hibernate.StatelessSession;
 
 /**
- * Makes this broker the owner of a VPN [LOG.md L7]: in one transaction the epoch rises and an opening entry fills the slot after
- * the last. From then on the former owner finds every slot it could write to taken. Used once, by the thread that opens.
+ * Makes this broker the owner of a VPN [LOG.md L7]. One transaction increments the epoch and appends an opening entry,
+ * which takes the only commit number that the former owner could still write. Each instance is used once, by the thread
+ * that opens the VPN.
  */
 final class Takeover {
     private static final String NOW_MILLIS = "CAST(UNIX_TIMESTAMP(NOW(3)) * 1000 AS SIGNED)";
@@ -27,16 +28,17 @@ final class Takeover {
     }
 
     /**
-     * Within a transaction that the caller commits; it may fail if a former owner fills the slot meanwhile, and be run again.
+     * Takes over in a transaction that the caller commits. It fails if the former owner appends an entry meanwhile, and
+     * may then be retried.
      *
-     * @throws BrokerException {@code NOT_FOUND} if the VPN was deleted: a standby must not bring it back
+     * @throws BrokerException {@code NOT_FOUND} if the VPN was deleted, because a standby must not recreate it
      */
     LogEntry run() {
         VpnRows.require(session, vpn);
         return take();
     }
 
-    /** Of what is left of a VPN that need not exist. */
+    /** Takes over without checking that the VPN exists, as is needed for the remaining rows of a deleted VPN. */
     LogEntry take() {
         raiseEpoch();
         Object[] owner = session.createNativeQuery(
@@ -50,7 +52,7 @@ final class Takeover {
         return opening;
     }
 
-    /** The row's lock is held until the commit: two takeovers come one after the other. */
+    /** The row stays locked until the commit, which serialises concurrent takeovers. */
     private void raiseEpoch() {
         session.createNativeMutationQuery(
                         "INSERT INTO vpn_owner (vpn, epoch, touch, node, since) VALUES (:vpn, 1, 0, :node, "
@@ -61,7 +63,7 @@ final class Takeover {
                 .executeUpdate();
     }
 
-    /** The read locks: an entry that a former owner is just writing is waited for. */
+    /** Uses a locking read, in order to wait for an entry that the former owner is still inserting. */
     private LogEntry opening(long epoch) {
         List<Object[]> tail = session.createNativeQuery(
                         "SELECT commit_no, last_time FROM log_entry WHERE vpn = :vpn ORDER BY commit_no DESC LIMIT 1"
@@ -74,7 +76,7 @@ final class Takeover {
         return empty(vpn, tailCommitNo + 1, epoch, tailTime, EntryCodec.openingHead(epoch));
     }
 
-    /** An entry that closes a slot and changes nothing [LOG.md L2]. */
+    /** Returns an empty entry that occupies the commit number of a rejected entry and changes nothing [LOG.md L2]. */
     static LogEntry closing(LogEntry refused) {
         return closing(refused.vpn(), refused.commitNo(), refused.epoch(), refused.firstTime());
     }

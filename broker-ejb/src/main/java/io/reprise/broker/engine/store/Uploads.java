@@ -11,8 +11,8 @@ import org.hibernate.StatelessSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Large content as chunk rows, stored by the caller's thread before the entry that refers to it [LOG.md L4]. Each chunk commits for
- * itself, so that none holds up the committer. Any thread.
+ * Stores large bodies as chunk rows, on the caller's thread and before the entry that refers to them [LOG.md L4]. Each
+ * chunk is committed separately, so that it does not delay the committer. May be used from any thread.
  */
 final class Uploads {
     /** All chunks of an upload but the last have this length. */
@@ -79,7 +79,10 @@ final class Uploads {
         }
     }
 
-    /** Only the bytes asked for leave the database; fewer than asked for at its end. */
+    /**
+     * Reads a range of an upload, transferring only those bytes. The result is shorter if the upload ends within the
+     * range.
+     */
     byte @Nullable [] read(UploadRef upload, int offset, int length) {
         return sessions.call(session -> {
             byte[] result = new byte[length];

@@ -9,45 +9,47 @@ import java.util.Optional;
 
 /** Lists, creates and opens the stored VPNs of a broker. {@link Database} implements it on MariaDB. Thread-safe. */
 public interface VpnCatalog extends AutoCloseable {
-    /** What is slow or risky about the database but allowed, for people. */
+    /** Returns warnings about database settings that are slow or risky, but allowed. */
     List<String> warnings();
 
-    /** The VPNs that exist, in the order of names; {@code default} is one of them. Any thread. */
+    /** Returns the names of all VPNs in sorted order. They always include {@code default}. */
     List<String> vpnNames();
 
-    /** The size of the connection pool. Any thread. */
+    /** Returns the size of the connection pool. */
     PoolSize poolSize();
 
     /**
-     * How many undo log records InnoDB has still to purge [LOG.md L18]. Any thread.
+     * Returns the number of undo log records that InnoDB has yet to purge [LOG.md L18].
      *
-     * @throws BrokerException if the database can't be asked
+     * @throws BrokerException if the database is unavailable
      */
     long historyListLength();
 
-    /** A VPN as it is stored, whoever serves it; empty if there is none. Any thread. */
+    /** Returns the stored row of a VPN, whichever broker owns it, or empty if the VPN does not exist. */
     Optional<Vpn> vpn(String name);
 
     /**
-     * Makes a VPN, with nothing on it, whatever one of that name there was before. Any thread.
+     * Creates an empty VPN. Rows left by a deleted VPN of the same name are removed first.
      *
-     * @throws BrokerException {@code ALREADY_EXISTS}, {@code NOT_ALLOWED} while another makes or clears it, or if the database fails
+     * @throws BrokerException {@code ALREADY_EXISTS}; {@code NOT_ALLOWED} while another broker is creating or cleaning
+     *     up this VPN; or if the database fails
      */
     void createVpn(VpnName name, VpnSettings settings);
 
     /**
-     * Deletes what a deleted VPN has left, or nothing if there is such a VPN again. Any thread.
+     * Deletes the rows that a deleted VPN has left. Does nothing if the VPN has been recreated.
      *
-     * @throws FencedException if another does so too, or makes such a VPN
-     * @throws StoreUnavailableException may be run again
+     * @throws FencedException if another broker cleans up or recreates the VPN at the same time
+     * @throws StoreUnavailableException if the database fails; the call may be repeated
      */
     void clearRemains(String vpn);
 
     /**
-     * Takes a VPN over. The former owner, should it still live, can write nothing from then on.
+     * Takes over a VPN. From then on, the former owner cannot write, even if it is still running.
      *
-     * @param node who this is, for people
-     * @throws BrokerException if there is no such VPN, a live owner holds it (named), or the database fails
+     * @param node this broker's display name
+     * @throws BrokerException if the VPN does not exist, a live owner holds it (the message names that owner), or the
+     *     database fails
      */
     VpnStore openVpn(String vpn, String node);
 
@@ -57,7 +59,7 @@ public interface VpnCatalog extends AutoCloseable {
     /** Identifies the stored data. It is the same on all members of a Galera cluster, and differs for a restored dump. May block. */
     String identity();
 
-    /** The stores given out are to be closed before. */
+    /** Closes the catalog. All stores that it has opened must be closed first. */
     @Override
     void close();
 

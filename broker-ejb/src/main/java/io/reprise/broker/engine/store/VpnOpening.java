@@ -15,11 +15,17 @@ import javax.sql.DataSource;
 import org.hibernate.SessionFactory;
 import org.hibernate.StatelessSession;
 
-/** The way from a database to a VPN's store: the row, the liveness lock, the takeover. The opening thread. */
+/**
+ * Opens the store of a VPN: checks that the VPN exists, acquires the owner's lock or heartbeat, and takes over. Runs on
+ * the thread that opens the VPN.
+ */
 final class VpnOpening {
     private static final System.Logger LOG = SafeLogger.of(VpnOpening.class);
 
-    /** A former owner that still lives may fill the slot between the look at the tail and the opening entry. */
+    /**
+     * A former owner that is still running may append an entry between the read of the tail and the insert of the
+     * opening entry.
+     */
     private static final int TAKEOVER_TRIES = 20;
 
     private final DataSource dataSource;

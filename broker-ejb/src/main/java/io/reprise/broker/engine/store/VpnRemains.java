@@ -9,15 +9,18 @@ import java.util.Optional;
 import org.hibernate.StatelessSession;
 
 /**
- * What a deleted VPN leaves behind, and its going. Whoever clears takes it over, as an owner does [LOG.md L7, L8]: the last owner is
- * fenced, and a VPN that is made meanwhile can't be cleared. All goes but what keeps every former owner fenced, also from a later VPN of the
- * same name: the owner's row, the opening entries, and a last entry, after which such a VPN goes on with commits, ids and epochs. May
- * be run again after a failure, and more than once. Any thread.
+ * Deletes the rows that a deleted VPN has left. The cleaner first takes the VPN over like an owner [LOG.md L7, L8].
+ * That fences the last owner, and protects a VPN of the same name that is created meanwhile.
+ *
+ * <p>The owner's row, the opening entries and one final entry are kept. They keep all former owners fenced, also from a
+ * later VPN of the same name, which continues their commit numbers, ids and epochs.
+ *
+ * <p>The clean-up is idempotent and may be repeated after a failure. It may run on any thread.
  */
 final class VpnRemains {
     private static final int ROWS_A_STATEMENT = 100;
 
-    /** Everything that names its VPN, but the log and what is kept. */
+    /** All tables with a VPN column, except the log and those whose rows are kept. */
     static final List<String> CLEARED = List.of(
             "subscription",
             "endpoint",
@@ -41,7 +44,9 @@ final class VpnRemains {
         this.vpn = vpn;
     }
 
-    /** @throws FencedException if the VPN was made again meanwhile, or another clears too */
+    /**
+     * @throws FencedException if the VPN was recreated meanwhile, or another broker is also cleaning it up
+     */
     void clear() {
         Optional<LogEntry> taken = sessions.inTransaction(this::takeOver);
         taken.ifPresent(opening -> {
@@ -56,7 +61,7 @@ final class VpnRemains {
         });
     }
 
-    /** Empty if there is nothing to clear, or the VPN exists. */
+    /** Returns the opening entry, or empty if there is nothing to clean up or the VPN exists. */
     private Optional<LogEntry> takeOver(StatelessSession session) {
         boolean nothing = session.get(VpnOwner.class, vpn) == null || session.get(Vpn.class, vpn) != null;
         return nothing ? Optional.empty() : Optional.of(new Takeover(session, vpn, "deleted").take());
@@ -76,8 +81,9 @@ final class VpnRemains {
     }
 
     /**
-     * A later VPN folds none of this log and gives no id of it again: that is noted before the entries go which tell the ids. Its
-     * first entry begins a block of the entry index, since a checkpoint goes back to the beginning of the last one.
+     * Writes a checkpoint so that a later VPN of this name applies none of this log and reuses none of its ids. This
+     * must happen before the entries that record those ids are deleted. The later VPN's first entry must begin a block
+     * of the entry index, because a checkpoint goes back to the start of the last block.
      */
     private void endLog(StatelessSession session, LogEntry opening) {
         long last = CommitBlock.lastWith(opening.commitNo());

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.StatelessSession;
 
-/** Which VPNs there are: the rows of {@code vpn}. Any thread. */
+/** Reads and creates the rows of the {@code vpn} table. May be used from any thread. */
 final class VpnRows {
     private final Sessions sessions;
 
@@ -17,7 +17,7 @@ final class VpnRows {
         this.sessions = sessions;
     }
 
-    /** In the order of names. */
+    /** Returns the names in sorted order. */
     List<String> names() {
         return sessions.call(
                 session -> session.createSelectionQuery("select v.name from Vpn v order by v.name", String.class)
@@ -28,7 +28,9 @@ final class VpnRows {
         return sessions.call(session -> Optional.ofNullable(session.get(Vpn.class, vpn)));
     }
 
-    /** @throws BrokerException {@code NOT_FOUND} */
+    /**
+     * @throws BrokerException {@code NOT_FOUND} if the VPN does not exist
+     */
     void require(String vpn) {
         sessions.inTransaction(session -> {
             require(session, vpn);
@@ -36,7 +38,10 @@ final class VpnRows {
         });
     }
 
-    /** Until the caller's transaction ends the VPN is there, or this has thrown {@code NOT_FOUND}. */
+    /**
+     * Locks the VPN's row, so that it exists until the caller's transaction ends. Throws {@code NOT_FOUND} if there is
+     * none.
+     */
     static void require(StatelessSession session, String vpn) {
         List<String> found = session.createNativeQuery(
                         "SELECT name FROM vpn WHERE name = :vpn LOCK IN SHARE MODE", String.class)
@@ -51,7 +56,7 @@ final class VpnRows {
         return new BrokerException(ErrorCode.NOT_FOUND, "VPN '" + vpn + "' does not exist");
     }
 
-    /** Makes a VPN that is not there; whether it was not. */
+    /** Creates a VPN. Returns false if it already exists. */
     boolean make(String vpn, VpnSettings settings) {
         int made = Conflicts.retry(() -> sessions.inTransaction(session -> session.createNativeMutationQuery(
                         "INSERT IGNORE INTO vpn (name, origin, created, settings, version, origin_mark)"

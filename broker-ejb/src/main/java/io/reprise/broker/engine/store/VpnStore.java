@@ -10,33 +10,40 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the engine asks of the database for one VPN in one epoch of ownership. Made by a takeover [LOG.md L7]; closed by its
- * owner. Methods say which thread calls them. Every one but {@link #append} may throw {@link StoreUnavailableException}
- * (nothing is known to have happened; try again) or {@link FencedException} (another owner took over: step down).
+ * The storage of one VPN for one ownership epoch. A takeover creates it [LOG.md L7], and its owner closes it. Each
+ * method states which thread may call it.
+ *
+ * <p>Every method except {@link #append} may throw {@link StoreUnavailableException}, after which the call may be
+ * retried, or {@link FencedException}, after which this owner must step down.
  */
 public interface VpnStore extends AutoCloseable {
     String vpn();
 
-    /** This ownership's number, rising with each takeover. */
+    /** Returns the ownership epoch, which increases with each takeover. */
     long epoch();
 
-    /** The commit number of the opening entry that this takeover wrote; the first append is one above it. */
+    /** Returns the commit number of this takeover's opening entry. The first append uses the next number. */
     long openingCommitNo();
 
     /** Returns the node that owned the VPN in an epoch, or an empty string if that is unknown. Any thread. */
     String nodeOf(long epoch);
 
-    /** The largest {@code head} + {@code body} that one row may have, from {@code max_allowed_packet}, bytes [LOG.md L3]. */
+    /**
+     * Returns the size limit for {@code head} plus {@code body} of one row, derived from {@code max_allowed_packet}
+     * [LOG.md L3].
+     */
     long maxRowBytes();
 
     /**
-     * Writes one entry as one autocommit statement on the committer's pinned connection, and says how it ended, whatever the
-     * connection did meanwhile [LOG.md L1, L2, L9]: after any error but a duplicate key the same bytes are sent again to the
-     * same slot, over new connections, until the row is there or a foreign one is. Committer thread only. Blocks as long as the
-     * database is away; {@link #interruptAppend()} ends the wait.
+     * Writes one entry with one autocommit statement on the committer's connection [LOG.md L1, L2, L9]. After any error
+     * other than a duplicate key, it resends the same bytes over new connections until this entry or another is stored
+     * under the commit number.
      *
-     * @return COMMITTED, FENCED, REFUSED (a definite reason with the server up; the slot was then closed by an empty entry
-     *     under the same number, so nothing of this entry can appear later) or ABANDONED (interrupted: outcome unknown)
+     * <p>Blocks while the database is unavailable; {@link #interruptAppend()} ends the wait. Committer thread only.
+     *
+     * @return {@code COMMITTED}; {@code FENCED}; {@code REFUSED} if the database definitely rejected the entry, in
+     *     which case an empty entry has taken its number so that it cannot appear later; or {@code ABANDONED} if the
+     *     wait was interrupted and the outcome is unknown
      */
     AppendResult append(LogEntry entry);
 
@@ -44,25 +51,31 @@ public interface VpnStore extends AutoCloseable {
     void interruptAppend();
 
     /**
-     * Writes configuration entities and the entry, last, in one transaction [LOG.md L6]. Committer thread only.
+     * Writes configuration entities and then the entry, in one transaction [LOG.md L6]. Committer thread only.
      *
-     * @param change what to write; its exceptions roll everything back
-     * @return as for append
+     * @param change writes the entities; an exception rolls the whole transaction back
+     * @return the same results as {@link #append}
      */
     AppendResult appendWithConfiguration(LogEntry entry, Consumer<ConfigurationWrites> change);
 
-    /** Rows with commit numbers from {@code fromCommitNo} to {@code toCommitNo}, both included, in order, without bodies. Any thread. */
+    /**
+     * Reads the entries from {@code fromCommitNo} to {@code toCommitNo} inclusive, in order and without bodies. Any
+     * thread.
+     */
     List<LogEntry> readHeads(long fromCommitNo, long toCommitNo);
 
     /**
-     * Rows of these commit numbers, in the order given and without bodies, as far as they are there; no further one once {@code maxBytes}
-     * of heads are passed. Any thread.
+     * Reads the given entries in the given order and without bodies, skipping those that do not exist. Stops once the
+     * heads exceed {@code maxBytes}. Any thread.
      *
      * @param commitNos at most 1,000
      */
     List<LogEntry> readHeads(List<Long> commitNos, long maxBytes);
 
-    /** Whole rows from {@code fromCommitNo} on, in order, at most {@code maxEntries}, and no further one once {@code maxBytes} are passed. Any thread. */
+    /**
+     * Reads up to {@code maxEntries} complete entries in order, starting at {@code fromCommitNo}. Stops once they
+     * exceed {@code maxBytes}. Any thread.
+     */
     List<LogEntry> readEntries(long fromCommitNo, int maxEntries, long maxBytes);
 
     /** Reads a range of an entry's body. Returns null if the entry is gone, or its body no longer has {@code bodyBytes}. Any thread. */
@@ -88,28 +101,37 @@ public interface VpnStore extends AutoCloseable {
     }
 
     /**
-     * Stores large content beforehand as chunk rows, committed [LOG.md L4]. The caller's thread.
+     * Stores and commits a large body as chunk rows, ahead of its entry [LOG.md L4]. Runs on the caller's thread.
      *
      * @return the upload's id, unique in this epoch
      */
     long upload(byte[] content);
 
-    /** Reads an upload's bytes {@code offset} to {@code offset + length}, fewer at its end; null if there are none. Any thread. */
+    /**
+     * Reads {@code length} bytes of an upload from {@code offset}, or fewer if it ends earlier. Returns null if there
+     * are none. Any thread.
+     */
     byte @Nullable [] readUpload(UploadRef upload, int offset, int length);
 
     /** Returns an upload's length in bytes, or 0 if it does not exist. Any thread. */
     long uploadLength(UploadRef upload);
 
     /**
-     * Deletes uploads that no entry refers to any more, and the remains of failed uploads and deletions. A background thread.
-     * Guarded by the owner row [LOG.md L8].
+     * Deletes uploads that no entry refers to any more, and the chunks left by failed uploads and deletions. Checks the
+     * owner's epoch [LOG.md L8]. Called by background tasks.
      */
     void deleteUploads(List<UploadRef> uploads);
 
-    /** Deletes entries whose messages are all dead. A background thread; guarded; in statements of at most 100 rows [LOG.md L18]. */
+    /**
+     * Deletes entries whose messages are no longer needed, at most 100 per statement [LOG.md L18]. Checks the owner's
+     * epoch. Called by background tasks.
+     */
     void deleteEntries(List<Long> commitNos);
 
-    /** Rewrites a mostly dead entry under its own number and nonce [LOG.md L16]. A background thread; guarded. */
+    /**
+     * Replaces an entry with its compacted form, under the same commit number and nonce [LOG.md L16]. Checks the
+     * owner's epoch. Called by background tasks.
+     */
     default void rewriteEntry(LogEntry compacted) {
         rewriteEntries(List.of(compacted));
     }
@@ -117,22 +139,37 @@ public interface VpnStore extends AutoCloseable {
     /** Rewrites several entries in one transaction; see {@link #rewriteEntry}. */
     void rewriteEntries(List<LogEntry> compacted);
 
-    /** Writes a checkpoint batch and the new {@code tail_from} in one guarded transaction [LOG.md L8, L15]. A background thread. */
+    /**
+     * Writes a checkpoint batch and the new {@code tail_from} in one transaction, which checks the owner's epoch
+     * [LOG.md L8, L15]. Called by background tasks.
+     */
     void writeCheckpoint(CheckpointBatch batch);
 
-    /** Loads every derived row (backlog, totals, notes, publishers, branches, entry blocks), streaming one by one to the sink. The recovering thread. */
+    /**
+     * Streams all checkpoint rows to the consumer: backlogs, totals, delivery notes, publisher sequences, client
+     * sessions, prepared branches and entry blocks. Called by the recovering thread.
+     */
     CheckpointHeader loadCheckpoint(Consumer<Object> rows);
 
-    /** Loads the configuration entities of this VPN: itself, endpoints, subscriptions, replay log, its filters, its objects. The recovering thread. */
+    /**
+     * Loads the configuration entities: the VPN, its endpoints, subscriptions, replay log, replay log filters and
+     * objects. Called by the recovering thread.
+     */
     List<Object> loadConfiguration();
 
-    /** The database's clock, milliseconds of the epoch, by which the wall clock's jumps are judged [LOG.md L20]. Any thread. */
+    /**
+     * Returns the database's time in epoch milliseconds, which is used to confirm jumps of the wall clock [LOG.md L20].
+     * Any thread.
+     */
     long databaseMillis();
 
-    /** Whether this epoch still owns the VPN and all its writes are there. Updates {@link #status} [LOG.md L9, L10]. Any thread. */
+    /**
+     * Returns whether this epoch still owns the VPN and the database still has all its writes. Updates {@link #status}
+     * [LOG.md L9, L10]. Any thread.
+     */
     boolean verifyOwnership();
 
-    /** The result of the latest checks of the database. Any thread; never blocks or throws. */
+    /** Returns the result of the latest database checks. Any thread; never blocks or throws. */
     default StoreStatus status() {
         return StoreStatus.UNMONITORED;
     }

@@ -17,7 +17,7 @@ public final class Traffic {
     private final AtomicLongArray values = new AtomicLongArray(STATISTICS);
     private Map<Statistic, Long> cleared = Map.of();
 
-    /** What became of a message that expired or could not be delivered. */
+    /** The outcome for a message that expired or could not be delivered. */
     public enum Disposal {
         DELETED,
         MOVED,

@@ -15,11 +15,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for what is an alarm of a VPN, whether it is served or not (spec 5.6). Reads figures that are there at once, and never waits for
- * the committer or the database. One thread at a time.
+ * Periodically raises and clears the alarms of one VPN, whether or not this server serves it (see docs/events.md). It
+ * reads only values that are immediately available, and never waits for the committer or the database. Used by one
+ * thread at a time.
  */
 final class AlarmWatch implements Duty {
-    /** A committer that is so long at one entry is stalled. */
+    /** The committer counts as stalled when one entry takes longer than this. */
     static final Duration STALLED = Duration.ofSeconds(10);
 
     private static final Duration ROLLBACK_SHOWN = Duration.ofHours(24);
@@ -57,11 +58,11 @@ final class AlarmWatch implements Duty {
     }
 
     /**
-     * What is too much.
+     * The values above which alarms are raised.
      *
-     * @param stalled for the committer at one entry
-     * @param lagEntries for a recovery to fold, which does some 50,000 a second
-     * @param prepared for a branch to be undecided
+     * @param stalled the time that the committer spends on one entry
+     * @param lagEntries the entries that a recovery would apply, at about 50,000 per second
+     * @param prepared the time that a prepared branch stays in doubt
      */
     record Limits(Duration stalled, long lagEntries, Duration prepared) {
         static final Limits USUAL = new Limits(STALLED, 200_000, Duration.ofMinutes(10));

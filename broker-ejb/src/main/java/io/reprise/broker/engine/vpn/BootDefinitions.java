@@ -30,9 +30,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies a file of definitions once the VPNs that it names are ready ({@link BootReadiness}), and creates the missing ones.
- * All VPNs that are ready are planned together, and with a problem anywhere nothing
- * is applied until the next start. A duty, run until it is done; one thread at a time.
+ * Applies the definitions file at start-up, once the VPNs that it names are ready ({@link BootReadiness}), and creates
+ * missing VPNs. All ready VPNs are planned together. If any has a problem, nothing is applied until the next start.
+ *
+ * <p>Runs as a periodic background task until it is done, on one thread at a time.
  */
 final class BootDefinitions implements Runnable {
     private static final System.Logger LOG = SafeLogger.of(BootDefinitions.class);
@@ -51,7 +52,7 @@ final class BootDefinitions implements Runnable {
     private String told = "";
 
     /**
-     * @param health told how it stands, at first that it is not applied
+     * @param health receives the current status, starting with "not applied yet"
      */
     BootDefinitions(
             Path file,
@@ -71,7 +72,7 @@ final class BootDefinitions implements Runnable {
         health.accept(new HealthCheck(CHECK, works, file + ": " + detail));
     }
 
-    /** Whether the file has been neither applied nor refused. Any thread. */
+    /** Returns whether the file has been neither applied nor rejected. May be called from any thread. */
     boolean isPending() {
         return pending;
     }
@@ -93,7 +94,7 @@ final class BootDefinitions implements Runnable {
                 tell(false, String.valueOf(refusal.getMessage()));
                 return;
             }
-            // A text that can't be read stays so; the rest may go the next time.
+            // An unreadable file is a permanent failure. Other failures are retried at the next run.
             done = document == null;
             failed(String.valueOf(refusal.getMessage()));
         }
@@ -160,7 +161,7 @@ final class BootDefinitions implements Runnable {
         tell(true, all ? "applied" : "applied to the VPNs that are served here");
     }
 
-    /** Said once for each cause. */
+    /** Reports a failure to the health check, and logs each cause once. */
     private void failed(String why) {
         if (done) {
             pending = false;

@@ -8,16 +8,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /**
- * The wall clock as the engine goes by it [LOG.md L20]: a jump of more than a minute, either way, that the database's clock
- * doesn't confirm is refused, with an alarm; time then goes on from before the jump until wall clock and database agree again.
- * Else a wrong clock would expire a whole backlog at once, or set the order's times far into the future for good. Thread-safe;
- * asks the database only after a jump, and then on the calling thread, which holds no lock.
+ * The engine's wall clock, protected against jumps [LOG.md L20]. A jump of more than a minute in either direction is
+ * ignored, with an alarm, unless the database's clock confirms it. Time then continues from before the jump until the
+ * two clocks agree again. Otherwise a wrong clock could expire a whole backlog at once, or permanently move the log's
+ * timestamps into the future.
+ *
+ * <p>Thread-safe. The database is queried only after a jump, on the calling thread and without holding a lock.
  */
 final class ConfirmedClock implements InstantSource {
-    /** A larger difference to where the clock should be is a jump. */
+    /** A larger deviation from the expected time counts as a jump. */
     static final long MAX_JUMP_MILLIS = 60_000;
 
-    /** A refused jump is asked about again after so long. */
+    /** The interval at which an ignored jump is checked against the database again. */
     static final long ASK_AGAIN_NANOS = 10_000_000_000L;
 
     private static final System.Logger LOG = SafeLogger.of(ConfirmedClock.class);
@@ -31,7 +33,7 @@ final class ConfirmedClock implements InstantSource {
     private volatile boolean refusing;
     private volatile long askedNanos;
 
-    /** A moment of which both clocks are known. */
+    /** The readings of the wall clock and the monotonic clock at one instant. */
     private record Mark(long millis, long nanos) {
         long millisAt(long nowNanos) {
             return millis + (nowNanos - nanos) / 1_000_000;
@@ -39,10 +41,11 @@ final class ConfirmedClock implements InstantSource {
     }
 
     /**
-     * Asks the database at once: a clock that is wrong at the start is refused like one that jumps.
+     * Starts from the database's time, so that a wall clock that is wrong at start-up is treated like one that has
+     * jumped.
      *
      * @param monotonicNanos a clock that never jumps
-     * @param databaseMillis the database's clock, milliseconds of the epoch; may throw {@link StoreUnavailableException}
+     * @param databaseMillis the database's time in epoch milliseconds; may throw {@link StoreUnavailableException}
      */
     ConfirmedClock(InstantSource wallClock, LongSupplier monotonicNanos, LongSupplier databaseMillis) {
         this.wallClock = wallClock;
@@ -71,7 +74,10 @@ final class ConfirmedClock implements InstantSource {
         return nowMillis;
     }
 
-    /** Whether a jump is being refused now: somebody should look at this machine's clock, or the database's. */
+    /**
+     * Returns whether a jump is being ignored. An operator should then check the clocks of this machine and the
+     * database.
+     */
     boolean isRefusing() {
         return refusing;
     }

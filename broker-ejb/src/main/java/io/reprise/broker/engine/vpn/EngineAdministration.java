@@ -40,13 +40,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A VPN as administrators see it. Thread-safe; reads go to concurrent maps, changes through the committer [LOG.md L6]. */
+/**
+ * The administration API of one VPN. Thread-safe: reads use concurrent maps, and changes go through the committer
+ * [LOG.md L6].
+ */
 final class EngineAdministration implements AdministrationSpi {
     private final CallScope scope;
     private final VpnLife life;
     private final Function<String, VpnView> stored;
 
-    /** @param stored a VPN as the database has it, for while nobody serves it here */
+    /**
+     * @param storedVpn reads a VPN from the database; used while this server does not serve it
+     */
     EngineAdministration(VpnLife life, Function<String, VpnView> stored, FeatureHost features) {
         this.scope = features.scope(Caller.management(life.vpn()), life);
         this.life = life;
@@ -106,7 +111,7 @@ final class EngineAdministration implements AdministrationSpi {
         return life.tenure().live().snapshotView(subject);
     }
 
-    /** Empty if the VPN has no replay log, or is not served here now. */
+    /** Returns empty if the VPN has no replay log, or this server does not currently serve it. */
     Optional<ReplayLogFigures> replayLogFigures() {
         try {
             ReplayLogAdministration logs = scope.host().instance(Replay.class).logs(scope.caller());

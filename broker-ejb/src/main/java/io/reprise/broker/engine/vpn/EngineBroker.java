@@ -69,14 +69,14 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The broker: a database and the VPNs on it. Thread-safe. {@link #open} starts it at once and fails loudly; {@link #openSoon}
- * starts it in the background and tries until the database is there, as a server wants it.
+ * The broker: one database and the VPNs stored in it. Thread-safe. {@link #open} starts it synchronously and throws on
+ * failure. {@link #openInBackground} is for application servers, and retries until the database is available.
  */
 public final class EngineBroker implements BrokerSpi {
     private static final System.Logger LOG = SafeLogger.of(EngineBroker.class);
     private static final long RETRY_MILLIS = 1_000;
     private static final long HISTORY_SECONDS = 10;
-    /** How long committers may take for what they are writing, at a stop. */
+    /** How long committers may take at shutdown to finish their current entries. */
     private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
     /** How long an administrator waits for a new VPN to be served. */
     private static final Duration OPEN_LIMIT = Duration.ofSeconds(10);
@@ -149,9 +149,11 @@ public final class EngineBroker implements BrokerSpi {
     }
 
     /**
-     * Starts a broker and returns when its VPNs are served, or tried in the background again, but for the default one.
+     * Starts a broker, and returns when the default VPN is served and each other VPN has been tried once. Those that
+     * fail to open are retried in the background.
      *
-     * @throws BrokerException naming what is wrong with the database or with the default VPN, or who owns it
+     * @throws BrokerException describing the problem with the database or the default VPN, or naming that VPN's current
+     *     owner
      */
     public static EngineBroker open(
             Supplier<? extends VpnCatalog> connector,
@@ -176,7 +178,7 @@ public final class EngineBroker implements BrokerSpi {
         }
     }
 
-    /** Starts the three singletons as plain objects, where there is no container to do so. */
+    /** Starts the three singletons as plain objects, for use without an EJB container. */
     static void startFeatures(FeatureHost features) {
         new RoutingService().start(features);
         new RedeliveryService().start(features);
@@ -217,7 +219,7 @@ public final class EngineBroker implements BrokerSpi {
         return forClients;
     }
 
-    /** The VPNs as definitions find and make them. */
+    /** Lets the import of definitions find and create VPNs. */
     private final class KnownVpns implements EngineDefinitions.Vpns {
         @Override
         public @Nullable VpnLife find(String name) {
@@ -239,7 +241,10 @@ public final class EngineBroker implements BrokerSpi {
         }
     }
 
-    /** Applies a file of definitions as soon as the VPNs that it names are served (spec 5.3); how that stands is told by {@link #health}. */
+    /**
+     * Applies a definitions file as soon as the VPNs that it names are served (see docs/definitions.md). {@link
+     * #health} reports the progress.
+     */
     public void applyAtBoot(Path file, OnConflict onConflict) {
         BootDefinitions boot = new BootDefinitions(
                 file, onConflict, definitions, new BootReadiness(new KnownVpns(), routes)::of, this::reportHealth);
@@ -251,12 +256,15 @@ public final class EngineBroker implements BrokerSpi {
                         new SteadyDuty("definitions at boot", boot::run), 0, millis, TimeUnit.MILLISECONDS);
     }
 
-    /** A database through the server's datasource. */
+    /** Returns a connector that opens the database through the server's datasource. */
     public static Supplier<Database> over(DataSource dataSource, DatabaseOptions options) {
         return () -> Database.over(dataSource, options);
     }
 
-    /** What other brokers on this database do about VPNs is found out. */
+    /**
+     * Starts the periodic tasks that detect VPNs created, deleted or released by other brokers, and check InnoDB's
+     * history list.
+     */
     private void watchVpns() {
         SteadyDuty watch = new SteadyDuty("VPN discovery", () -> vpns.look(STOP_LIMIT));
         long millis = parts.settings().dutyInterval().toMillis();
@@ -272,7 +280,10 @@ public final class EngineBroker implements BrokerSpi {
         }
     }
 
-    /** Why the database can't be used; empty if it can, or if the first attempt to connect has not come to its end. */
+    /**
+     * Returns why the database cannot be used. The text is empty if it can, or if the first connection attempt has not
+     * finished.
+     */
     private String databaseTrouble() {
         if (database != null) {
             return vpns.databaseFault();
@@ -281,7 +292,7 @@ public final class EngineBroker implements BrokerSpi {
         return detail.equals(NOT_TRIED) ? "" : detail;
     }
 
-    /** All VPNs are known once there is a database; those that were not. */
+    /** Connects to the database and registers its VPNs. Returns those that were not registered before. */
     private List<VpnLife> connect() {
         VpnCatalog connected = connector.get();
         connected.warnings().forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
@@ -445,7 +456,7 @@ public final class EngineBroker implements BrokerSpi {
         return new EngineAdministration(life, this::stored, features);
     }
 
-    /** A VPN as the database has it, whoever serves it. */
+    /** Reads a VPN from the database, whichever broker owns it. */
     private VpnView stored(String name) {
         return connected().vpn(name).map(VpnConfig::of).map(VpnConfig::view).orElseThrow(() -> VpnLife.missing(name));
     }
@@ -454,7 +465,7 @@ public final class EngineBroker implements BrokerSpi {
     public VpnView createVpn(VpnName name, VpnSettings settings) {
         vpns.create(name, settings);
         vpns.enterAll(List.of(name.text())).forEach(VpnLife::tryOpen);
-        // Whoever looked for VPNs may have been quicker.
+        // VPN discovery may have registered it first, and may still be opening it.
         life(name.text()).awaitTried(OPEN_LIMIT);
         return stored(name.text());
     }
@@ -516,7 +527,7 @@ public final class EngineBroker implements BrokerSpi {
         synchronized (shared) {
             Object there = shared.get(type);
             if (there == null) {
-                // The maker may ask for other shared things: no computeIfAbsent.
+                // Not computeIfAbsent, because the factory may request other shared instances.
                 there = maker.get();
                 shared.put(type, there);
             }

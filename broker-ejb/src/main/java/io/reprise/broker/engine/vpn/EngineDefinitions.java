@@ -24,8 +24,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Export and import over the VPNs of a broker. Each VPN is planned by its own committer, and planned again when it is changed: what was
- * planned is done, or nothing [LOG.md L6, ADR 0018]. Stateless.
+ * Exports and imports the definitions of a broker's VPNs. Each VPN's committer plans its changes, and plans them again
+ * when it applies them. It applies either exactly the original plan or nothing [LOG.md L6, ADR 0018]. Stateless.
  */
 final class EngineDefinitions implements BrokerDefinitions {
     private static final List<PlannedAction> WRITTEN =
@@ -39,13 +39,13 @@ final class EngineDefinitions implements BrokerDefinitions {
         this.clock = clock;
     }
 
-    /** The VPNs there are. */
+    /** Finds and creates the broker's VPNs. */
     interface Vpns {
-        /** Null if there is none of that name. */
+        /** Returns null if no VPN has that name. */
         @Nullable
         VpnLife find(String name);
 
-        /** Makes one, which is served when this returns. */
+        /** Creates a VPN, and returns when it is served. */
         void create(VpnName name, VpnSettings settings);
 
         /** Returns the steps that run at a VPN's owner, which is this server unless it is part of a cluster. */
@@ -54,7 +54,9 @@ final class EngineDefinitions implements BrokerDefinitions {
         }
     }
 
-    /** @param isNew whether the VPN is to be made */
+    /**
+     * @param isNew whether the VPN must be created
+     */
     private record Planned(VpnDefinition vpn, boolean isNew, VpnImportPlan plan) {
         boolean changesAnything() {
             return plan.changes().stream().anyMatch(change -> WRITTEN.contains(change.action()));
@@ -72,7 +74,7 @@ final class EngineDefinitions implements BrokerDefinitions {
     @Override
     public ImportPlan importDocument(DefinitionsDocument document, ImportOptions options) {
         List<DefinitionProblem> problems = new ArrayList<>(document.problems());
-        // What could not be read is not known: nothing is superfluous by it.
+        // The unreadable parts of the document are unknown, so nothing may be deleted for being absent from it.
         ImportOptions planning = problems.isEmpty()
                 ? options
                 : new ImportOptions(options.dryRun(), false, false, options.onConflict(), options.expected());
@@ -125,7 +127,7 @@ final class EngineDefinitions implements BrokerDefinitions {
         });
     }
 
-    /** It is made with the settings of the document. */
+    /** Reports the VPN's own change as a creation, because a new VPN is created with the document's settings. */
     private static List<PlannedChange> ofNewVpn(List<PlannedChange> changes) {
         return changes.stream()
                 .map(change -> isVpn(change) ? with(change, PlannedAction.CREATE, 0) : change)

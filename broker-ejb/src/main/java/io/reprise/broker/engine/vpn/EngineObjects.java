@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The objects of the VPN that is served now. Thread-safe; holds no state of its own. */
+/**
+ * Manages a VPN's objects, such as ACL profiles and client usernames, in the current ownership epoch. Stateless and
+ * thread-safe.
+ */
 final class EngineObjects implements VpnObjects {
     private final VpnLife life;
 

@@ -11,12 +11,13 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads an engine runs on: the server's managed ones, or an embedding program's own. The engine makes none.
+ * The threads that an engine runs on. They come from the application server or the embedding program; the engine
+ * creates none itself.
  *
- * @param committers makes one long-lived thread for each ownership of a VPN
- * @param duties runs the background duties, which may block for the database
- * @param wakeUps runs sessions' wake-ups, which only hand over
- * @param timer has delayed messages offered again
+ * @param committers creates one long-lived thread for each ownership epoch of a VPN
+ * @param background runs background tasks, which may block on the database
+ * @param wakeUps wakes consumer sessions; these tasks only pass work on to other threads
+ * @param timer makes delayed messages available again
  * @param ownership runs the ownership checks, which must not wait behind other tasks or another VPN's check
  * @param alarms runs tasks that never block, so that alarms are raised while all other threads wait for the database
  */
@@ -44,7 +45,7 @@ public record EngineThreads(
         this(committers, duties, wakeUps, timer, (millis, check) -> repeat(duties, millis, check), duties);
     }
 
-    /** With the duties' threads for the timer. */
+    /** Runs the timer on the background pool. */
     public EngineThreads(ThreadFactory committers, ScheduledExecutorService duties, Executor wakeUps) {
         this(committers, duties, wakeUps, (delayMillis, task) -> after(duties, delayMillis, task));
     }
@@ -72,7 +73,7 @@ public record EngineThreads(
         return own::close;
     }
 
-    /** Nobody misses what waits when the server is stopping. */
+    /** Drops the task if the server is stopping, because it is then no longer needed. */
     private static void after(ScheduledExecutorService duties, long delayMillis, Runnable task) {
         try {
             duties.schedule(task, delayMillis, TimeUnit.MILLISECONDS);

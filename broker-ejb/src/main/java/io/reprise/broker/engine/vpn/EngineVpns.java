@@ -32,7 +32,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The VPNs of a broker, each with a life, figures and alarms of its own: what happens to one is nothing to the others. Thread-safe.
+ * The VPNs of a broker. Each has its own supervisor, metrics and alarms, so a failure in one does not affect the
+ * others. Thread-safe.
  */
 final class EngineVpns {
     private static final System.Logger LOG = SafeLogger.of(EngineVpns.class);
@@ -51,8 +52,8 @@ final class EngineVpns {
     private volatile boolean closed;
 
     /**
-     * @param database throws while there is none
-     * @param databaseTrouble why it can't be used; empty if it can
+     * @param database throws while the database is not connected
+     * @param databaseFaultSource supplies why the database cannot be used; empty if it can
      */
     EngineVpns(
             Supplier<VpnCatalog> database,
@@ -82,19 +83,19 @@ final class EngineVpns {
         }
     }
 
-    /** What there is of that name; null if there is none. */
+    /** Returns the supervisor of a VPN, or null if the VPN is unknown or deleted. */
     @Nullable
     VpnLife find(String name) {
         Served served = vpns.get(name);
         return served == null || served.life().isGone() ? null : served.life();
     }
 
-    /** Sorted. */
+    /** Returns the names in sorted order. */
     List<String> names() {
         return lives().stream().map(VpnLife::vpn).toList();
     }
 
-    /** In the order of names. */
+    /** Returns the supervisors, sorted by VPN name. */
     List<VpnLife> lives() {
         return vpns.values().stream()
                 .map(Served::life)
@@ -102,7 +103,7 @@ final class EngineVpns {
                 .toList();
     }
 
-    /** Takes VPNs in; those that were not known, to be opened by the caller. */
+    /** Registers VPNs, and returns those that were not registered before. The caller must open them. */
     List<VpnLife> enterAll(List<String> names) {
         List<VpnLife> entered = new ArrayList<>();
         for (String name : names) {
@@ -115,14 +116,14 @@ final class EngineVpns {
     }
 
     /**
-     * Finds out what other brokers have made and deleted.
+     * Detects VPNs that other brokers have created or deleted.
      *
-     * @param wait for the committer of one that was deleted
+     * @param timeout how long to wait for the committer of a deleted VPN to stop
      */
     void look(Duration wait) {
         followDefaultVpn();
-        // Those known first: one that is made meanwhile is not taken for deleted, nor one that is deleted meanwhile for
-        // made.
+        // List the known VPNs before reading the database. Otherwise a VPN created meanwhile would appear deleted, or
+        // one deleted meanwhile would appear new.
         List<VpnLife> known = vpns.values().stream().map(Served::life).toList();
         List<String> there = database.get().vpnNames();
         Set<String> knownNames = known.stream().map(VpnLife::vpn).collect(Collectors.toSet());
@@ -158,7 +159,10 @@ final class EngineVpns {
         TakeoverWarmUp.run(database.get(), parts);
     }
 
-    /** Takes a VPN in, not opened yet; null if it is known already, and opened by whoever took it in. */
+    /**
+     * Registers a VPN without opening it. Returns null if it is already registered, in which case the earlier caller
+     * opens it.
+     */
     @Nullable
     VpnLife enter(String name) {
         if (closed || find(name) != null) {
@@ -268,7 +272,7 @@ final class EngineVpns {
         }
     }
 
-    /** A VPN that exists no more: nobody finds it, its committer ends, its alarms are over. */
+    /** Removes a deleted VPN: unregisters it, stops its committer and clears its alarms. */
     void forget(VpnLife life, Duration wait) {
         life.gone();
         Served served = vpns.get(life.vpn());
@@ -285,13 +289,13 @@ final class EngineVpns {
         }
     }
 
-    /** What running VPNs' last look at the database found wrong; empty if nothing, or if none runs. */
+    /** Returns the fault found by the latest database check, or an empty string if there is none. */
     String databaseFault() {
         String fault = first(Tenure::databaseFault);
         return fault.isEmpty() ? ownership.databaseFault() : fault;
     }
 
-    /** The database settings that could lose commits; empty if there are none, or if no VPN runs. */
+    /** Returns the database settings that could lose commits; empty if there are none, or if no VPN is running. */
     String unsafeSettings() {
         return first(tenure -> tenure.store().status().unsafeSettings());
     }
@@ -305,7 +309,8 @@ final class EngineVpns {
     }
 
     /**
-     * Ends all of them together: no new presentations, running settlements get up to {@code drain}, committers up to {@code stop}.
+     * Stops all VPNs together. No new deliveries start. Running deliveries get up to {@code drain} to settle, and then
+     * the committers get up to {@code stop}.
      *
      * @param drained runs before the committers stop
      */
@@ -323,7 +328,10 @@ final class EngineVpns {
         ownership.close();
     }
 
-    /** Each gets what those before it have left of the time. */
+    /**
+     * Runs an action for each VPN under a shared deadline. Each call gets the remaining time, but not less than the
+     * minimum.
+     */
     private static void within(Duration time, Duration least, List<VpnLife> all, BiConsumer<VpnLife, Duration> what) {
         long deadlineNanos = System.nanoTime() + time.toNanos();
         for (VpnLife life : all) {

@@ -10,8 +10,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Looks at how much the database has still to purge: somebody's long transaction keeps it from that, and the log's table grows meanwhile
- * [LOG.md L18]. One thread at a time; anyone reads.
+ * Monitors InnoDB's history list length. A long-running transaction blocks InnoDB's purge, and the log table grows
+ * meanwhile [LOG.md L18]. Runs on one thread at a time; any thread may read the result.
  */
 final class HistoryWatch implements Duty {
     static final long MOST = 1_000_000;
@@ -23,8 +23,8 @@ final class HistoryWatch implements Duty {
     private volatile long length;
 
     /**
-     * @param database InnoDB's history list length; may throw
-     * @param vpns who has the alarm: all that are on this database
+     * @param historyListLength queries InnoDB's history list length; may throw
+     * @param vpns the VPNs for which the alarm is raised, which are all VPNs in this database
      */
     HistoryWatch(
             LongSupplier database, Supplier<? extends Collection<String>> vpns, Alarms alarms, InstantSource clock) {
@@ -42,7 +42,7 @@ final class HistoryWatch implements Duty {
         vpns.get().forEach(vpn -> alarms.set(AlarmCode.DATABASE_HISTORY_GROWS, vpn, details, clock.instant()));
     }
 
-    /** As last looked at. */
+    /** Returns the length found by the latest check. */
     long length() {
         return length;
     }

@@ -1,24 +1,29 @@
 package io.reprise.broker.engine.vpn;
 
 /**
- * When what is used of a quota is an alarm: past a share of it, until it is below another, so that it does not come and go.
+ * The thresholds of a quota alarm. The alarm clears at a lower usage than raises it, so that it does not flap.
  *
- * @param raisePercent more than this share raises it
- * @param clearPercent this share, or less, clears it
+ * @param raisePercent usage above this raises the alarm
+ * @param clearPercent usage at or below this clears it
  */
 record QuotaLine(int raisePercent, int clearPercent) {
-    /** @param quotaBytes 0 is no quota: never over it */
+    /**
+     * @param quotaBytes 0 means no quota, which is never exceeded
+     */
     boolean isOver(long usedBytes, long quotaBytes, boolean wasOver) {
         int percent = wasOver ? clearPercent : raisePercent;
         return quotaBytes > 0 && usedBytes * 100.0 > quotaBytes * (double) percent;
     }
 
-    /** Whether it may be over it, whatever it was before: most are far below, and that is soon said. */
+    /**
+     * Returns whether usage is above the lower threshold. This cheap test rules out most endpoints without looking up
+     * the alarm's state.
+     */
     boolean mayBeOver(long usedBytes, long quotaBytes) {
         return isOver(usedBytes, quotaBytes, true);
     }
 
-    /** How much that is, for people. */
+    /** Formats the usage for the alarm's detail text. */
     static String used(long usedBytes, long quotaBytes) {
         return usedBytes + " of " + quotaBytes + " B";
     }

@@ -16,12 +16,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Looks for what fills up in a VPN, and for messages that are held or keep failing. One thread at a time. */
+/**
+ * Raises a VPN's alarms for quotas that are filling up, and for messages that are held or keep failing. Used by one
+ * thread at a time.
+ */
 final class SpoolAlarms {
     private static final QuotaLine DEAD_MESSAGE_QUEUE = new QuotaLine(80, 75);
     private static final QuotaLine SPOOL = new QuotaLine(90, 85);
 
-    /** A full log is cut back to 90 % with every few entries, and lies below it in between. */
+    /** A full log is trimmed to 90 % every few entries, so its usage is often just below that. */
     private static final QuotaLine REPLAY_LOG = new QuotaLine(89, 80);
 
     private final VpnLife life;
@@ -34,7 +37,7 @@ final class SpoolAlarms {
         this.clock = clock;
     }
 
-    /** Looks at a VPN that is served. */
+    /** Updates the alarms of a VPN that this server serves. */
     void look(VpnCore core) {
         Set<Long> deadMessageQueues = deadMessageQueues(core);
         Map<String, String> held = new TreeMap<>();
@@ -116,7 +119,7 @@ final class SpoolAlarms {
                 : Map.of();
     }
 
-    /** Trimming keeps it at 90 % or a little below: while it goes on, it is full. */
+    /** Trimming keeps the log at or just below 90 %, so it counts as full while it is being trimmed. */
     private Map<String, String> replayLog(VpnCore core) {
         ReplayLogConfig log = core.directory().replayLog();
         if (log == null) {

@@ -52,8 +52,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * One ownership of a VPN: recovered, running with its committer and duties, ended once. Started by the thread that opens the
- * VPN; ended by its committer or by {@link #close}.
+ * A VPN during one ownership epoch. It is recovered, runs with its committer and background tasks, and ends once. The
+ * thread that opens the VPN starts it. It ends when its committer stops, either by itself or through {@link #close}.
  */
 final class Tenure implements VpnEpoch {
     private static final System.Logger LOG = SafeLogger.of(Tenure.class);
@@ -140,9 +140,10 @@ final class Tenure implements VpnEpoch {
     }
 
     /**
-     * What every VPN of an engine shares.
+     * The resources that all VPNs of an engine share.
      *
-     * @param standbyLook of VPNs that stand by, one at a time may wait for its owner to go: else they would hold all the duties' threads
+     * @param standbyPermit lets only one standby VPN at a time wait for its owner's lock; otherwise they could occupy
+     *     all background threads
      */
     record EngineParts(
             EngineThreads threads,
@@ -175,9 +176,9 @@ final class Tenure implements VpnEpoch {
     }
 
     /**
-     * Starts committer and duties.
+     * Starts the committer and the background tasks.
      *
-     * @param ended told once how the committer ended, on its thread
+     * @param onEnd called once, on the committer thread, with the reason why the committer stopped
      */
     void start(Consumer<CoreEnd> ended) {
 
@@ -293,7 +294,10 @@ final class Tenure implements VpnEpoch {
         }
     }
 
-    /** An idle owner finds out here; a busy one at its next append. */
+    /**
+     * Called by the ownership check. That is how an idle owner notices the loss; a busy one notices it at its next
+     * append.
+     */
     private void ownershipLost() {
         String rollback = store.status().rollback();
         stepDown(rollback.isEmpty() ? "it was taken over by another broker" : rollback);
@@ -312,8 +316,11 @@ final class Tenure implements VpnEpoch {
     }
 
     /**
-     * Ends it: direct snapshots that are not on disk yet are still written, what else waits is rejected, the entry being written is
-     * finished; or if the database is away, that is abandoned and nothing written.
+     * Ends the epoch. Unsaved direct snapshots are written, the entry in progress is finished, and waiting operations
+     * are rejected.
+     *
+     * @param abandonAppend true if the database is unavailable; the entry in progress is then abandoned and nothing
+     *     more is written
      */
     void close(CommitOutcome outcome, boolean abandonAppend) {
         duties.forEach(duty -> duty.cancel(false));
@@ -337,7 +344,7 @@ final class Tenure implements VpnEpoch {
         }
     }
 
-    /** Whether a jump of this machine's clock is refused now [LOG.md L20]. */
+    /** Returns whether a jump of this machine's clock is being ignored [LOG.md L20]. */
     boolean isClockRefused() {
         return clock.isRefusing();
     }
@@ -346,7 +353,7 @@ final class Tenure implements VpnEpoch {
         return store;
     }
 
-    /** Why the database can't be used, as the watch of ownership found at its last look; empty if it can. */
+    /** Returns why the database cannot be used, according to the latest ownership check; empty if it can. */
     String databaseFault() {
         String fault = ownershipWatch.lastFault();
         return fault.isEmpty() ? store.status().fault() : fault;
@@ -387,7 +394,7 @@ final class Tenure implements VpnEpoch {
         return originBits;
     }
 
-    /** How many entries a recovery would fold now. */
+    /** Returns the number of entries that a recovery would apply now. */
     long checkpointLagEntries() {
         long lastCommitNo = core.figures().lastCommitNo();
         long tailFrom = durableTailFrom.get();

@@ -23,8 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The last change of a VPN: its row goes with its last entry, in one transaction, planned by its committer, which takes nothing after
- * it. What comes too late for it is refused; nothing that was accepted is lost.
+ * Deletes a VPN. Its committer plans the deletion, removes the VPN's row in the transaction of its last entry, and
+ * accepts nothing afterwards. Later operations are rejected, so no accepted message is lost.
  */
 final class VpnDeletion {
     private static final int SHOWN = 5;
@@ -100,7 +100,7 @@ final class VpnDeletion {
         }
     }
 
-    /** On the committer's thread, once it is on disk. */
+    /** Runs on the committer thread once the deletion is stored. */
     private void end() {
         life.gone();
         core.close(new Rejected(ErrorCode.NOT_FOUND, "VPN '" + life.vpn() + "' was deleted"));

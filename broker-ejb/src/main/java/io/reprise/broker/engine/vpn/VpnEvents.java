@@ -23,7 +23,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongFunction;
 
 /**
- * Makes events of what entries did (spec 5.6). The committer only looks; the log is written on another thread, as it may block.
+ * Derives events from committed entries (see docs/events.md). The committer only inspects the entries. Another thread
+ * reports the events, because logging may block.
  */
 final class VpnEvents implements CommitListener {
     private static final long TRIM_PAUSE_MILLIS = 60_000;
@@ -32,7 +33,7 @@ final class VpnEvents implements CommitListener {
     private final Events events;
     private final String vpn;
     private final Executor background;
-    /** The committer's. */
+    /** Used only by the committer thread. */
     private long lastTrimMillis;
 
     VpnEvents(CommitListener metrics, Events events, String vpn, Executor background) {
@@ -121,7 +122,7 @@ final class VpnEvents implements CommitListener {
         }
     }
 
-    /** A log that is full is trimmed with every few entries. */
+    /** Reports only the first trim after a quiet period, because a full log is trimmed every few entries. */
     private void logTrimmed(Trimmed trimmed, long timeMillis) {
         boolean afterAPause = timeMillis - lastTrimMillis >= TRIM_PAUSE_MILLIS;
         lastTrimMillis = timeMillis;

@@ -28,9 +28,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A VPN's life on this server: opens it, opens it again after it stepped down by itself, stands by while another broker owns it,
- * and ends it. Opening runs on the duties' threads, one at a time; the rest is guarded by this object's monitor, never held
- * across I/O.
+ * Manages the life cycle of one VPN on this server. It opens the VPN, reopens it after a step-down, stands by while
+ * another broker owns it, and stops it.
+ *
+ * <p>Attempts to open run on background threads, one at a time. The other state is guarded by this object's monitor,
+ * which is never held during I/O.
  */
 final class VpnLife implements LocalVpn {
     private static final System.Logger LOG = SafeLogger.of(VpnLife.class);
@@ -45,7 +47,7 @@ final class VpnLife implements LocalVpn {
     private final ClientAccesses accesses;
     private VpnStatus status = VpnStatus.STARTING;
     private String detail = "starting";
-    /** Why it could not be opened when that was last tried; empty if it could, or another owns it. */
+    /** Why the last attempt to open the VPN failed; empty if it succeeded or another broker owns the VPN. */
     private String failure = "";
 
     private String rollback = "";
@@ -56,17 +58,17 @@ final class VpnLife implements LocalVpn {
     private volatile boolean awaited = true;
     private volatile @Nullable Departure departure;
     private volatile @Nullable DamagedVpn damaged;
-    /** Whether another owned it when it was last tried to open. */
+    /** Whether another broker owned the VPN at the last attempt to open it. */
     private volatile boolean standsBy;
 
-    /** Identifies the scheduled attempt to open the VPN. Whoever clears it makes the attempt. */
+    /** Identifies the scheduled attempt to open the VPN. The thread that clears it makes the attempt. */
     private final AtomicReference<@Nullable Object> nextAttempt = new AtomicReference<>();
 
     private final CountDownLatch tried = new CountDownLatch(1);
     private volatile CountDownLatch ended = new CountDownLatch(0);
 
     /**
-     * @param opener takes the VPN over; may fail, and is tried again
+     * @param opener takes over the VPN; it is retried after a failure
      */
     VpnLife(
             String vpn,
@@ -99,15 +101,18 @@ final class VpnLife implements LocalVpn {
         return detail;
     }
 
-    /** Why it can't be served; empty if it is, or another serves it, or it was not tried yet. */
+    /**
+     * Returns why the VPN cannot be served. The text is empty if it is served here or elsewhere, or has not been tried
+     * yet.
+     */
     synchronized String failure() {
         return failure;
     }
 
     /**
-     * Whether it is served, and its committer gets on.
+     * Reports whether the VPN is served and its committer is making progress.
      *
-     * @param stalled how long that may be at one entry
+     * @param stalled how long the committer may spend on one entry
      */
     HealthCheck health(Duration stalled) {
         Tenure current = tenureOrNull();
@@ -125,13 +130,13 @@ final class VpnLife implements LocalVpn {
         awaited = false;
     }
 
-    /** Its clients on this server, whoever serves it. */
+    /** Returns the VPN's clients on this server. They outlive ownership epochs. */
     @Override
     public Clients clients() {
         return clients;
     }
 
-    /** What its clients may, whoever serves it. */
+    /** Returns the cached permissions of the VPN's clients. They outlive ownership epochs. */
     @Override
     public ClientAccesses accesses() {
         return accesses;
@@ -142,7 +147,10 @@ final class VpnLife implements LocalVpn {
         return counters;
     }
 
-    /** Who serves it now. */
+    /**
+     * Returns the current ownership epoch, or throws a {@link BrokerException} if this server does not serve the VPN
+     * now.
+     */
     @Override
     public synchronized Tenure tenure() {
         Tenure current = tenure;
@@ -164,12 +172,14 @@ final class VpnLife implements LocalVpn {
         return new BrokerException(ErrorCode.NOT_FOUND, "VPN '" + vpn + "' does not exist");
     }
 
-    /** The VPN exists no more: whatever this does now is its last. */
+    /** Marks the VPN as deleted, so that it is never opened again. */
     void gone() {
         gone = true;
     }
 
-    /** Whether it is served here and its first opening, which creates the dead message queue, has finished. */
+    /**
+     * Returns whether the VPN is served here and its first opening, which creates the dead message queue, has finished.
+     */
     boolean isReady() {
         return initialized && tenureOrNull() != null;
     }
@@ -178,7 +188,10 @@ final class VpnLife implements LocalVpn {
         return gone;
     }
 
-    /** Whether another broker owned it when this one last tried to open it, and this one doesn't. */
+    /**
+     * Returns whether another broker owned the VPN at the last attempt to open it, and this server does not serve it
+     * now.
+     */
     boolean isServedElsewhere() {
         return standsBy && tenureOrNull() == null;
     }
@@ -188,7 +201,7 @@ final class VpnLife implements LocalVpn {
         return rolledBackAt.isAfter(time) ? rollback : "";
     }
 
-    /** Whether whoever serves it refuses a jump of this machine's clock now. */
+    /** Returns whether the current epoch is ignoring a jump of this machine's clock. */
     boolean isClockRefused() {
         Tenure current = tenureOrNull();
         return current != null && current.isClockRefused();
@@ -199,7 +212,7 @@ final class VpnLife implements LocalVpn {
         return current == null ? LiveStatistics.NONE : current.live().statistics();
     }
 
-    /** What waits for the committer of whoever serves it. */
+    /** Returns the number of operations that wait for the committer, or 0 if the VPN is not served here. */
     int waitingOperations() {
         Tenure current = tenureOrNull();
         return current == null ? 0 : current.core().waitingOperations();
@@ -210,7 +223,7 @@ final class VpnLife implements LocalVpn {
         return tenure;
     }
 
-    /** Opens the VPN on this thread, once; what fails is thrown. */
+    /** Makes one attempt to open the VPN on the calling thread, and throws on failure. */
     void openNow() {
         VpnStore store = opener.get();
         Tenure opened = recover(store);
@@ -244,8 +257,9 @@ final class VpnLife implements LocalVpn {
     }
 
     /**
-     * What each VPN has. Without its dead message queue dead messages are held, without its ACL profile and client username what they
-     * say at first holds, which is no reason not to serve; the next opening tries again.
+     * Creates the objects that every VPN has. A failure does not prevent serving: without the dead message queue,
+     * dead-lettered messages are held, and without the default ACL profile and client username, their initial settings
+     * apply. The next opening tries again.
      */
     private void createPermanent(Tenure opened) {
         try {
@@ -297,7 +311,7 @@ final class VpnLife implements LocalVpn {
         return true;
     }
 
-    /** The one place where the status changes. */
+    /** Changes the status. No other method assigns it. */
     private synchronized void move(VpnStatus to, String reason) {
         if (!status.next().contains(to)) {
             throw new IllegalStateException("VPN '" + vpn + "' can't go from " + status + " to " + to + ": " + reason);
@@ -315,7 +329,7 @@ final class VpnLife implements LocalVpn {
         failure = "";
     }
 
-    /** Opens the VPN in the background, again and again until that works or it is stopped. */
+    /** Opens the VPN in the background, and retries until that succeeds or the VPN is stopped. */
     void openSoon(long delayMillis) {
         Object attempt = new Object();
         nextAttempt.set(attempt);
@@ -341,12 +355,14 @@ final class VpnLife implements LocalVpn {
         }
     }
 
-    /** Opens the VPN on this thread; what fails is told by its status, and tried again in the background. */
+    /** Opens the VPN on the calling thread. A failure is shown in the status, and retried in the background. */
     void tryOpen() {
         tryOpen(standsBy);
     }
 
-    /** @param looks whether the attempt may wait for a live owner */
+    /**
+     * @param mayWaitForOwner whether the attempt may wait for a live owner
+     */
     private void tryOpen(boolean looks) {
         if (gone || status() == VpnStatus.STOPPED) {
             return;
@@ -390,12 +406,12 @@ final class VpnLife implements LocalVpn {
         }
     }
 
-    /** Returns when it was tried to open it once, by whichever thread, or the time is over. */
+    /** Waits until any thread has finished one attempt to open the VPN, or the timeout has passed. */
     void awaitTried(Duration wait) {
         await(tried, wait);
     }
 
-    /** Says why it could not be opened, once for each cause. */
+    /** Records why the VPN could not be opened, and logs each cause once. */
     private synchronized void triedInVain(RuntimeException e) {
         boolean owned = e instanceof BrokerException refused && refused.code() == ErrorCode.LIVE_OWNER_EXISTS;
         standsBy = owned;
@@ -422,7 +438,7 @@ final class VpnLife implements LocalVpn {
         }
     }
 
-    /** The tenure is over; whether the VPN is to be opened again. */
+    /** Updates the status after an epoch has ended. Returns whether the VPN should be opened again. */
     private synchronized boolean leave(Tenure which, CoreEnd how) {
         if (tenure != which) {
             return false;
@@ -449,7 +465,7 @@ final class VpnLife implements LocalVpn {
         return true;
     }
 
-    /** No new presentations. */
+    /** Stops presenting new messages to consumers. */
     void beginDrain() {
         Tenure current = tenureOrNull();
         if (current != null) {
@@ -457,7 +473,7 @@ final class VpnLife implements LocalVpn {
         }
     }
 
-    /** No new presentations; waits up to {@code wait} for what is presented to be settled [LOG.md L29]. */
+    /** Stops presenting new messages, and waits up to the timeout for the presented ones to be settled [LOG.md L29]. */
     void drain(Duration wait) {
         Tenure current = tenureOrNull();
         if (current != null) {
@@ -468,7 +484,8 @@ final class VpnLife implements LocalVpn {
     private static void drain(Tenure current, String reason, Duration wait) {
         current.core().dispatch().endAll(reason);
         boolean settled = current.core().dispatch().awaitSettled(isInOutage(current) ? Duration.ZERO : wait);
-        // Not waited for: what is put in before the end is still written, if the database is there.
+        // The outcome is not awaited. An operation queued before the stop is still written if the database is
+        // available.
         if (settled) {
             current.core().quiesced();
         } else {
@@ -476,7 +493,7 @@ final class VpnLife implements LocalVpn {
         }
     }
 
-    /** Ends it; waits up to {@code wait} for the committer to finish what it is writing. */
+    /** Stops the VPN, and waits up to the timeout for the committer to finish its current entry. */
     void stop(Duration wait) {
         Tenure current;
         CountDownLatch latch;

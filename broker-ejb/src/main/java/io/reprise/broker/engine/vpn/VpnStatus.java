@@ -3,20 +3,20 @@ package io.reprise.broker.engine.vpn;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Where a VPN is in its life on this server; see docs/state-machine.md. */
+/** The state of a VPN on this server; see docs/state-machine.md. */
 enum VpnStatus {
     /** Taking over and recovering. */
     STARTING,
     /** Serving. */
     ACTIVE,
-    /** Stepped down by itself, about to recover again. */
+    /** The VPN has stepped down after a failure, and is about to recover. */
     RECOVERING,
-    /** Another broker owns it; this one stands by and opens it again when that one is gone. */
+    /** Another broker owns the VPN. This one stands by, and opens it again when that owner is gone. */
     FENCED,
-    /** Ended. */
+    /** Stopped for good. */
     STOPPED;
 
-    /** Where it may go from here. */
+    /** Returns the states that may follow this one. */
     Set<VpnStatus> next() {
         return switch (this) {
             case STARTING, FENCED -> EnumSet.of(ACTIVE, STOPPED);

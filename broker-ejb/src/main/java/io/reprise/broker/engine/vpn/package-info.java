@@ -1,4 +1,4 @@
-/** A VPN put together: its ownership, its start, its recovery and its end; and the broker that holds them. */
+/** Assembles the broker and its VPNs, and manages their ownership, start, recovery and shutdown. */
 @NullMarked
 package io.reprise.broker.engine.vpn;
 

@@ -33,9 +33,9 @@ import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resource adapter [JCA 2.1 §5.3]. It starts after the engine's beans and stops before them, and works with the plain
- * object they handed out [WILDFLY.md 16]. The container's threads call it; each start makes everything anew, nothing is static, so a
- * reload works [WILDFLY.md 23].
+ * The resource adapter [JCA 2.1 §5.3]. It starts after the engine's EJBs and stops before them, and uses the plain
+ * object that they provide [WILDFLY.md 16]. It is called on container threads. Each start creates all state anew and
+ * nothing is static, so that a server reload works [WILDFLY.md 23].
  */
 public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironments {
     private static final Logger LOG = SafeLogger.of(RepriseResourceAdapter.class);
@@ -43,7 +43,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
     private String drainTimeout = "PT30S";
     private @Nullable Running running;
 
-    /** What there is between start and stop. */
+    /** The state that exists between start and stop. */
     private record Running(
             ContainerWorks works, AdapterEnvironment environment, InboundDelivery inbound, ActivationWatch watch) {}
 
@@ -109,7 +109,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
         }
     }
 
-    /** One for each VPN that beans consume from; an unstarted adapter has none. */
+    /** Returns one resource for each VPN, for XA recovery. An adapter that has not started returns none. */
     @Override
     public XAResource[] getXAResources(ActivationSpec[] specs) throws ResourceException {
         Running now = now();
@@ -125,7 +125,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
         return now.environment();
     }
 
-    /** How long a stop waits for running deliveries, ISO 8601. */
+    /** Returns how long a stop waits for running deliveries, as an ISO 8601 duration. */
     public String getDrainTimeout() {
         return drainTimeout;
     }
@@ -134,7 +134,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
         drainTimeout = value;
     }
 
-    /** Equal if configured alike [JCA 2.1 §19.4.2]. */
+    /** Adapters are equal if their configuration is equal [JCA 2.1 §19.4.2]. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof RepriseResourceAdapter that && drainTimeout.equals(that.drainTimeout);

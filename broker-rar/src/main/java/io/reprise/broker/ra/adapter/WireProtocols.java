@@ -13,7 +13,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Puts the listeners and the protocols together. */
+/** Connects the network listeners to the protocol implementations. */
 public final class WireProtocols {
     private WireProtocols() {}
 

@@ -1,4 +1,4 @@
-/** The resource adapter itself: its start, its stop, and what the container asks of it. */
+/** The resource adapter's life cycle and its callbacks from the container. */
 @NullMarked
 package io.reprise.broker.ra.adapter;
 

@@ -26,7 +26,7 @@ import org.apache.qpid.protonj2.types.transactions.TransactionalState;
 import org.apache.qpid.protonj2.types.transport.DeliveryState;
 import org.jspecify.annotations.Nullable;
 
-/** Delivers from a queue, a subscription or the live side, and translates the client's outcomes. */
+/** Delivers messages from a queue, a subscription or a live stream, and translates the client's outcomes. */
 final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
     private static final System.Logger LOG = SafeLogger.of(ConsumerLink.class);
 

@@ -155,7 +155,7 @@ final class Nodes {
         context.broker().routing().unsubscribe(caller, request.subscription());
     }
 
-    /** What follows a bar in a link's name only distinguishes the links of one subscription. */
+    /** The text after a {@code |} in a link's name only distinguishes the links of one subscription. */
     private String subscriptionEndpoint(String linkName, Symbol @Nullable [] capabilities) {
         return SubscriptionEndpoint.nameOf(
                 Termini.has(capabilities, Termini.GLOBAL) ? null : containerId, linkName.split("\\|", 2)[0]);

@@ -10,9 +10,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the adapters of one broker share: WildFly starts one for {@code META-INF/ironjacamar.xml}, one for a {@code
- * /subsystem=resource-adapters} entry that names the archive, one for each definition of an administered object. A bean's adapter and
- * its connection factory's must find each other's branches; and the broker ends with the last of them. Thread-safe.
+ * The state that all adapter instances of one broker share. WildFly starts one instance for {@code
+ * META-INF/ironjacamar.xml}, one for a {@code /subsystem=resource-adapters} entry that names the archive, and one for
+ * each definition of an administered object.
+ *
+ * <p>A bean's adapter and the adapter of its connection factory must see each other's XA branches. The broker stops
+ * with the last instance. Thread-safe.
  */
 public final class AdapterCommons {
     private final BranchRegistry branches;
@@ -44,17 +47,17 @@ public final class AdapterCommons {
         return health;
     }
 
-    /** Where administrators find activations. */
+    /** Returns the registry in which administrators see the activations. */
     public Activations activations() {
         return activations;
     }
 
-    /** What somebody should end. */
+    /** Returns the broker's alarms. */
     public Alarms alarms() {
         return alarms;
     }
 
-    /** What happened. */
+    /** Returns the broker's event log. */
     public Events events() {
         return events;
     }
@@ -70,7 +73,7 @@ public final class AdapterCommons {
         adapters++;
     }
 
-    /** Whether this was the last one. */
+    /** Unregisters an adapter, and returns whether it was the last one. */
     synchronized boolean leave() {
         adapters--;
         if (adapters == 0 && listeners != null) {

@@ -4,7 +4,7 @@ import io.reprise.broker.model.work.SerialExecutor;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 
-/** What activations and connections of one adapter share. */
+/** The services that the activations and connections of one adapter share. */
 public record AdapterEnvironment(
         EngineAccess engine, Works works, ServerTransactions transactions, Executor shortTasks, InstantSource clock) {
     /** Short tasks share one thread of the server, so that thousands of outcomes a second are not thousands of works. */

@@ -7,14 +7,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The adapter's line in the broker's health: it has started, and each activation has what it needs. Thread-safe. */
+/** The adapter's health check. It is up when the adapter has started and no activation has a problem. Thread-safe. */
 public final class AdapterHealth {
     /** The name of the check. */
     public static final String NAME = "adapter";
 
     private final Map<String, String> troubles = new TreeMap<>();
     private final Map<String, String> pauses = new TreeMap<>();
-    /** The VPN of each troubled activation that is unbound. */
+    /** The VPN of each activation whose problem is that it cannot bind. */
     private final Map<String, String> unboundIn = new TreeMap<>();
 
     private final BrokerSpi broker;
@@ -37,7 +37,7 @@ public final class AdapterHealth {
         report();
     }
 
-    /** An activation lacks something; a later trouble replaces it. */
+    /** Records an activation's problem, replacing any earlier one. */
     public synchronized void troubled(String activation, String why) {
         pauses.remove(activation);
         unboundIn.remove(activation);
@@ -45,7 +45,9 @@ public final class AdapterHealth {
         report();
     }
 
-    /** An activation cannot bind. While its VPN is not served, that does not make the whole server unready. */
+    /**
+     * Records that an activation cannot bind. While its VPN is not served, that does not make the whole server unready.
+     */
     public synchronized void unbound(String activation, String vpn, String why) {
         pauses.remove(activation);
         unboundIn.put(activation, vpn);
@@ -53,14 +55,14 @@ public final class AdapterHealth {
         report();
     }
 
-    /** An activation rests because somebody wants it to: said, but nothing is wrong. */
+    /** Records that an activation was paused on purpose. This appears in the detail text, but the check stays up. */
     public synchronized void paused(String activation, String why) {
         troubles.remove(activation);
         pauses.put(activation, "paused " + why);
         report();
     }
 
-    /** An activation has what it needs. */
+    /** Records that an activation is working normally. */
     public synchronized void well(String activation) {
         troubles.remove(activation);
         pauses.remove(activation);

@@ -19,8 +19,8 @@ import java.util.TimerTask;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Works of the server's WorkManager. It blocks those who hand over a work while all its threads and its queue are taken (WildFly 39),
- * so a timer's thread of the server does the handing over, and another one keeps the time.
+ * Runs tasks on the server's {@link WorkManager}. In WildFly 39, that blocks the submitter while all its threads are
+ * busy and its queue is full. One server timer thread therefore submits the tasks, and a second one handles delays.
  */
 public final class ContainerWorks implements Works {
     private static final Logger LOG = SafeLogger.of(ContainerWorks.class);
@@ -56,7 +56,7 @@ public final class ContainerWorks implements Works {
         return waiting.get();
     }
 
-    /** Nothing runs any more that has not begun. */
+    /** Cancels the timers, so that no further task is submitted. */
     public void stop() {
         stopped = true;
         handOver.cancel();
@@ -102,7 +102,7 @@ public final class ContainerWorks implements Works {
         return timerTask;
     }
 
-    /** A throwable would end the timer. */
+    /** An uncaught exception would terminate the timer's thread. */
     private static void runSafely(Runnable task) {
         try {
             task.run();
@@ -111,7 +111,7 @@ public final class ContainerWorks implements Works {
         }
     }
 
-    /** May hold its thread for long [JCA 2.1 §11.6.1.1]. */
+    /** A work that may hold its thread for a long time [JCA 2.1 §11.6.1.1]. */
     private static final class LongWork implements Work, WorkContextProvider {
         @Serial
         private static final long serialVersionUID = 1L;
@@ -127,7 +127,9 @@ public final class ContainerWorks implements Works {
             task.run();
         }
 
-        /** The server asks for an end after each work too; what has to end is told by its activation. */
+        /**
+         * Does nothing, because the server also calls this after each completed work. Activations stop their own tasks.
+         */
         @Override
         public void release() {}
 

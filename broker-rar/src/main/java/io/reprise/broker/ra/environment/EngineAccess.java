@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to the engine. It is looked up again and
- * again until it is there; then it is a plain object, and no bean is called any more. Thread-safe.
+ * Provides the adapter's reference to the engine. It repeats the JNDI lookup until it succeeds. From then on the engine
+ * is used as a plain object, without EJB calls. Thread-safe.
  */
 public final class EngineAccess {
     private static final Logger LOG = SafeLogger.of(EngineAccess.class);
@@ -38,31 +38,32 @@ public final class EngineAccess {
 
     private record Found(BrokerSpi broker, AdapterCommons commons) {}
 
-    /** How the bean is found; throws while it is not there. */
+    /** Looks up the locator EJB, and throws while it is not available. */
     public interface Lookup {
         EngineLocator locator() throws Exception;
     }
 
-    /** Begins to look. */
+    /** Starts looking for the engine in the background. */
     public void open() {
         works.execute(this::attempt);
     }
 
-    /** Whether it was found. */
+    /** Returns whether the engine has been found. */
     public boolean isThere() {
         return found != null;
     }
 
     /**
-     * The engine.
+     * Returns the engine.
      *
-     * @throws BrokerException {@code VPN_STARTING} if it is not there yet, {@code VPN_DOWN} if the adapter has stopped
+     * @throws BrokerException {@code VPN_STARTING} if it has not been found yet, {@code VPN_DOWN} if the adapter has
+     *     stopped
      */
     public BrokerSpi broker() {
         return required().broker();
     }
 
-    /** What this adapter shares with others of the same broker; errors as for it. */
+    /** Returns the state shared with the broker's other adapters. Throws like {@link #broker}. */
     public AdapterCommons commons() {
         return required().commons();
     }
@@ -86,7 +87,10 @@ public final class EngineAccess {
         return there;
     }
 
-    /** Calls the listener once it is found, on a thread of the server; at once, on the caller's, if it was. */
+    /**
+     * Calls the listener on a server thread once the engine is found. If it has been found already, the listener runs
+     * at once on the calling thread.
+     */
     public void whenThere(Consumer<AdapterCommons> listener) {
         Found there;
         synchronized (this) {
@@ -99,14 +103,14 @@ public final class EngineAccess {
         listener.accept(there.commons());
     }
 
-    /** One of its VPNs, looked for each time it is used. */
+    /** Returns a handle that looks the VPN up at each use. */
     public VpnAccess vpn(String name) {
         return new BrokerVpnAccess(this::broker, () -> commons().branches(), name);
     }
 
     /**
-     * Ends the engine, if no other adapter works with it: no new presentations, running settlements get up to {@code drain} [LOG.md
-     * L29].
+     * Closes the engine, unless another adapter still uses it. No new deliveries start, and running ones get up to
+     * {@code drain} to settle [LOG.md L29].
      */
     public void close(Duration drain) {
         if (found == null) {
@@ -159,7 +163,10 @@ public final class EngineAccess {
         }
     }
 
-    /** A deployment that failed half-way may have started an engine that nobody has found yet. */
+    /**
+     * A deployment that failed half-way may have started an engine that no adapter has found yet, and that must be
+     * closed too.
+     */
     private void lastAttempt() {
         try {
             enter(lookup.locator().engine());

@@ -5,19 +5,19 @@ import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.access.Credentials;
 
 /**
- * A user name and its password as an application or its configuration gives them. Immutable.
+ * A user name and password from an application or its configuration. Immutable.
  *
- * @param username empty for none: then it is client username {@code default}
+ * @param username empty if none was given, in which case the client username is {@code default}
  */
 public record Login(String username, String password) {
-    /** Who gives none. */
+    /** The login of a client that gives no credentials. */
     public static final Login NONE = new Login("", "");
 
     /**
-     * Who that is.
+     * Verifies the credentials and returns the client's identity.
      *
-     * @throws io.reprise.broker.model.error.BrokerException {@code UNAUTHORIZED} if the password is wrong, {@code VPN_STARTING} if that
-     *     can't be told yet
+     * @throws io.reprise.broker.model.error.BrokerException {@code UNAUTHORIZED} if the password is wrong, {@code
+     *     VPN_STARTING} if it cannot be verified yet
      */
     public ClientIdentity identity(BrokerSpi broker) {
         return broker.shared(Credentials.class, Credentials::new).login(username, password);

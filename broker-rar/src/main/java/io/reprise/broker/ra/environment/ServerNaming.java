@@ -6,9 +6,12 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.jspecify.annotations.Nullable;
 
-/** The server's names. Stateless; what {@code java:comp} and its like mean depends on the calling thread [WILDFLY.md 12]. */
+/**
+ * Looks up names in the server's JNDI. Stateless, but {@code java:comp} and similar namespaces depend on the calling
+ * thread [WILDFLY.md 12].
+ */
 public final class ServerNaming {
-    /** JCA has no name for the transaction manager: those that servers use. */
+    /** JCA defines no JNDI name for the transaction manager. These are the names that servers use. */
     private static final List<String> TRANSACTION_MANAGER = List.of(
             "java:jboss/TransactionManager",
             "java:/TransactionManager",
@@ -17,7 +20,10 @@ public final class ServerNaming {
 
     private ServerNaming() {}
 
-    /** What is bound there. Names come from deployments and constants, and the server's own context answers. */
+    /**
+     * Returns the object bound to a name. JNDI is safe here: names come only from deployments and constants, and the
+     * server's own context resolves them.
+     */
     @SuppressWarnings("BanJNDI")
     public static Object lookup(String name) throws NamingException {
         InitialContext context = new InitialContext();

@@ -13,23 +13,24 @@ import java.time.Duration;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
-/** What the adapter does with the transaction of the calling thread, which the container begins and ends. Thread-safe. */
+/** Inspects and controls the calling thread's JTA transaction, which the container begins and ends. Thread-safe. */
 public final class ServerTransactions {
     private static final Logger LOG = SafeLogger.of(ServerTransactions.class);
 
     /**
-     * The connection factory of META-INF/ironjacamar.xml, by which the server recovers the adapter's branches: those of all VPNs, or it
-     * says that it can't, so a decision about one VPN's branch is not forgotten because another's was reached.
+     * The connection factory in META-INF/ironjacamar.xml, through which the server recovers the adapter's XA branches.
+     * Its scan lists the branches of all VPNs or fails. The server therefore cannot forget its decision on one VPN's
+     * branch merely because it reached another VPN.
      */
     private static final String RECOVERED_BY = "java:/jms/RepriseConnectionFactory";
 
-    /** The server's interface is an optional dependency: a server without it has no such names. */
+    /** The interface is an optional dependency. A server without it does not identify XA resources by name. */
     private static final boolean NAMES_ARE_KNOWN = isPresent("org.jboss.tm.XAResourceWrapper");
 
     private final @Nullable TransactionSynchronizationRegistry registry;
     private final @Nullable TransactionManager manager;
 
-    /** Those of a server whose transaction manager is looked up. */
+    /** Creates an instance with the transaction manager found in JNDI. */
     public static ServerTransactions of(@Nullable TransactionSynchronizationRegistry registry) {
         return new ServerTransactions(registry, ServerNaming.transactionManager());
     }
@@ -40,24 +41,27 @@ public final class ServerTransactions {
         this.manager = manager;
     }
 
-    /** What a delivery enlists: the resource, under the name by which the server recovers its branches. */
+    /**
+     * Returns the resource to enlist for a delivery, labelled with the name under which the server recovers its
+     * branches.
+     */
     public XAResource recoverable(XAResource resource) {
         return NAMES_ARE_KNOWN ? new NamedResource(resource, RECOVERED_BY) : resource;
     }
 
-    /** Whether a timeout can be set for what the container begins. */
+    /** Returns whether a timeout can be set for the transactions that the container begins. */
     public boolean canSetTimeout() {
         return manager != null;
     }
 
-    /** The timeout of the next transaction begun on this thread [WILDFLY.md 8]. */
+    /** Sets the timeout of the next transaction begun on this thread [WILDFLY.md 8]. */
     public void setTimeout(Duration timeout) throws SystemException {
         if (manager != null) {
             manager.setTransactionTimeout(Math.toIntExact(Math.max(1, timeout.toSeconds())));
         }
     }
 
-    /** The server's default again: the next bean on this thread must not inherit it. */
+    /** Restores the server's default timeout, so that the next bean on this thread does not inherit ours. */
     public void resetTimeout() {
         try {
             if (manager != null) {
@@ -68,7 +72,7 @@ public final class ServerTransactions {
         }
     }
 
-    /** The transaction of this thread, if there is one, can't commit any more. */
+    /** Marks this thread's transaction, if any, as rollback-only. */
     public void markRollbackOnly() {
         try {
             if (registry != null && registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
@@ -115,7 +119,7 @@ public final class ServerTransactions {
         }
     }
 
-    /** Nothing of a delivery stays on the thread: a transaction left there is rolled back [WILDFLY.md 4]. */
+    /** Rolls back any transaction that a delivery has left on this thread [WILDFLY.md 4]. */
     public void clearThread() {
         try {
             if (manager != null && manager.getStatus() != Status.STATUS_NO_TRANSACTION) {

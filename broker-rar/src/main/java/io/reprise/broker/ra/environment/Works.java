@@ -2,20 +2,24 @@ package io.reprise.broker.ra.environment;
 
 import java.time.Duration;
 
-/** The server's threads, as the adapter uses them. Thread-safe; no method blocks its caller. */
+/** Runs the adapter's tasks on the application server's threads. Thread-safe; no method blocks its caller. */
 public interface Works {
-    /** Runs the task soon, on a thread of the server. Never lost: a server that has no thread now is asked again. */
+    /**
+     * Runs a task on a server thread. If no thread is available, the submission is retried, so the task is never lost.
+     */
     void execute(Runnable task);
 
-    /** Runs the task on a thread of the server, once, not before the delay is over. */
+    /** Runs a task once on a server thread, no earlier than the given delay. */
     Delayed after(Duration delay, Runnable task);
 
-    /** How many tasks wait for a thread: those who hold one for long should make room if there are any. */
+    /**
+     * Returns the number of tasks that wait for a thread. A long-running task should yield its thread if there are any.
+     */
     int waiting();
 
-    /** A task to come. */
+    /** A task that has been scheduled. */
     interface Delayed {
-        /** It will not run, if it has not begun. */
+        /** Cancels the task unless it has started. */
         void cancel();
     }
 }

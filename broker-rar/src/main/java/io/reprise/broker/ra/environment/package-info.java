@@ -1,4 +1,4 @@
-/** What the adapter lives on: the server's threads, timers and transactions, the way to the engine, and where it tells its health. */
+/** The adapter's access to the server's threads, timers and transactions, to the engine, and to the health check. */
 @NullMarked
 package io.reprise.broker.ra.environment;
 

@@ -10,6 +10,6 @@ interface Activation extends ManagedActivation {
 
     void stop();
 
-    /** Looks for changes that nothing signals. Called periodically. */
+    /** Polls for changes for which there is no notification. Called periodically. */
     default void check(ArtemisSnapshot artemis) {}
 }

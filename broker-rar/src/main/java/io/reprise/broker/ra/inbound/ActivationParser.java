@@ -32,7 +32,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** From given properties to settings: values, defaults, and what does not go together [spec 4.1]. */
+/**
+ * Parses activation properties into settings: validates the values, applies defaults and detects conflicts. See
+ * docs/activation-properties.md.
+ */
 final class ActivationParser {
     private static final int MAX_SESSIONS = 10_000;
     private static final int MAX_BATCH_MESSAGES = 1_000;
@@ -178,7 +181,7 @@ final class ActivationParser {
                 live());
     }
 
-    /** Any of its properties makes it one. */
+    /** Returns the live subscription, if any. Setting any live property makes the bean a live subscriber. */
     private Optional<LiveWish> live() {
         boolean asked = given.text(SNAPSHOT).isPresent()
                 || given.text(HISTORY).isPresent()
@@ -204,7 +207,7 @@ final class ActivationParser {
         return given.text(SNAPSHOT).isPresent() ? SNAPSHOT : given.text(HISTORY).isPresent() ? HISTORY : CONFLATE;
     }
 
-    /** What has a meaning only where there is an endpoint. */
+    /** Reports each property that applies only to consumers of an endpoint. */
     private void refuseOfEndpoints() {
         for (ActivationProperty property : OF_ENDPOINTS) {
             if (given.text(property).isPresent()) {
@@ -241,7 +244,9 @@ final class ActivationParser {
         return text;
     }
 
-    /** @param sessions what is usual */
+    /**
+     * @param defaultSessions the default of {@code maxSession}, before the limit per processor is applied
+     */
     private ActivationSettings.Delivery delivery(int sessions) {
         int processors = Runtime.getRuntime().availableProcessors();
         return new ActivationSettings.Delivery(

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Every activation property, declared once [spec 4.1]: name, what is allowed, default, other names it goes by, and what it does.
- * {@code docs/activation-properties.md} is produced from here.
+ * Declares each activation property: its name, allowed values, default, aliases and description. {@code
+ * docs/activation-properties.md} is generated from this enum.
  */
 public enum ActivationProperty {
     DESTINATION(
@@ -217,13 +217,13 @@ public enum ActivationProperty {
     CONNECTION_PARAMETERS("connectionParameters", Support.LEGACY),
     REBALANCE_CONNECTIONS("rebalanceConnections", Support.LEGACY);
 
-    /** What becomes of a property that is set. */
+    /** How a property is treated when it is set. */
     public enum Support {
-        /** It does what it says. */
+        /** The property is implemented. */
         BUILT,
-        /** Refused by name when set to something else than its default. */
+        /** The property is not implemented. Any value other than its default is rejected. */
         NOT_BUILT,
-        /** Known from old servers, has no meaning here: accepted with a warning. */
+        /** The property comes from older adapters and has no effect. It is accepted with a warning. */
         LEGACY
     }
 
@@ -243,7 +243,7 @@ public enum ActivationProperty {
         this.aliases = List.of(aliases);
     }
 
-    /** What an endpoint has too, with the same name, range and unit. */
+    /** Declares a property that mirrors an endpoint attribute, with the same name, range and unit. */
     ActivationProperty(EndpointAttribute<?> attribute, String text) {
         this(attribute.toString(), attribute.required(EndpointKind.QUEUE).allowed(), "the endpoint's", text);
     }
@@ -272,7 +272,7 @@ public enum ActivationProperty {
         this.aliases = List.of(aliases);
     }
 
-    /** Its name in the activation configuration. */
+    /** Returns the property's name in the activation configuration. */
     public String key() {
         return key;
     }
@@ -281,27 +281,27 @@ public enum ActivationProperty {
         return support;
     }
 
-    /** For people. */
+    /** Describes the allowed values, for the manual and for error messages. */
     public String allowed() {
         return allowed;
     }
 
-    /** For people; empty if it has none. */
+    /** Describes the default; empty if there is none. */
     public String defaultText() {
         return defaultText;
     }
 
-    /** What it does, one sentence. */
+    /** Returns the description for the manual. */
     public String text() {
         return text;
     }
 
-    /** Other names it goes by. */
+    /** Returns the property's alternative names. */
     public List<String> aliases() {
         return aliases;
     }
 
-    /** The property of that name or alias. */
+    /** Returns the property with that name or alias. */
     static Optional<ActivationProperty> named(String name) {
         return Arrays.stream(values())
                 .filter(property -> property.key.equals(name) || property.aliases.contains(name))

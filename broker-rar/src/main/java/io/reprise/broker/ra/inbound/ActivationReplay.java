@@ -13,8 +13,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * Asks for the replay that an activation wants, whenever it is bound: the engine knows what it has granted before. One thread at a
- * time.
+ * Requests an activation's configured replay each time it binds. The engine ignores a replay id that it has accepted
+ * before. Used by one thread at a time.
  */
 final class ActivationReplay {
     private static final Logger LOG = SafeLogger.of(ActivationReplay.class);
@@ -22,17 +22,19 @@ final class ActivationReplay {
     private final String name;
     private final InstantSource clock;
 
-    /** @param name the activation's */
+    /**
+     * @param name the activation's name
+     */
     ActivationReplay(String name, InstantSource clock) {
         this.name = name;
         this.clock = clock;
     }
 
     /**
-     * Asks.
+     * Requests the replay.
      *
-     * @throws ReplayRefusedException if it can't be had
-     * @throws BrokerException if that isn't known, as when the engine goes away meanwhile
+     * @throws ReplayRefusedException if the engine rejects it
+     * @throws BrokerException if the outcome is unknown, for example because the engine stopped meanwhile
      */
     void ask(ReplayWish wish, ConsumerFlow flow) {
         try {

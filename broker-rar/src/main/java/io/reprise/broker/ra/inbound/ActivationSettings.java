@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What an activation configuration means, all of it valid; which object the destination is is found out later. Immutable. */
+/** The validated settings of an activation. The destination is resolved later. Immutable. */
 public record ActivationSettings(
         Identity identity,
         Destination destination,
@@ -57,7 +57,7 @@ public record ActivationSettings(
         return warnings;
     }
 
-    /** The effective values, for the log. */
+    /** Returns the effective values, for the log. */
     String shown() {
         return "acknowledgeMode=" + (delivery.dupsOk() ? "Dups-ok-acknowledge" : "Auto-acknowledge")
                 + ", maxSession=" + delivery.maxSession()
@@ -86,12 +86,12 @@ public record ActivationSettings(
     }
 
     /**
-     * Who consumes where.
+     * The consumer's VPN and identity.
      *
      * @param vpn null if not given
      * @param clientId empty if not given
      * @param connectionFactoryLookup empty if not given
-     * @param login who it is for the VPN's access rules
+     * @param login the user to whom the VPN's access rules apply
      * @param remoteProperty the property that points at a remote Artemis
      */
     public record Identity(
@@ -102,42 +102,42 @@ public record ActivationSettings(
             Optional<ActivationProperty> remoteProperty) {}
 
     /**
-     * What is consumed from.
+     * The destination to consume from.
      *
-     * @param name a JNDI name or a plain one
-     * @param kind null if not given: what the bound object is, else a queue
-     * @param lookedUp false if the name is plain as it stands
+     * @param name a JNDI name or a plain name
+     * @param kind null if not given; the type of the bound object then decides, and the default is a queue
+     * @param useJndi false if the name is used literally, without a lookup
      */
     public record Destination(String name, @Nullable EndpointKind kind, boolean lookedUp) {}
 
     /**
-     * What comes to the endpoint.
+     * The subscription settings, which decide the messages that reach the endpoint.
      *
-     * @param durable whether it is a durable subscription
-     * @param name of a durable or shared subscription; empty if it is none
-     * @param shared whether all consumers that name it get its messages in turn
-     * @param filters what a queue shall attract
+     * @param durable whether the subscription is durable
+     * @param name the name of a durable or shared subscription; otherwise empty
+     * @param shared whether all consumers that use the name share its messages
+     * @param filters the topic subscriptions to add to a queue
      * @param autoCreate whether a missing queue is created
      */
     public record Subscription(
             boolean durable, String name, boolean shared, List<TopicFilter> filters, boolean autoCreate) {}
 
     /**
-     * What the bean requires of its endpoint.
+     * The settings that the bean requires of its endpoint.
      *
      * @param deadLettering whether deliveries are limited even if the endpoint sets no limit
-     * @param deadMessageQueue a JNDI name or a plain one
+     * @param deadMessageQueue a JNDI name or a plain name
      */
     public record Endpoint(Optional<AccessType> accessType, boolean deadLettering, Optional<String> deadMessageQueue) {}
 
     /**
-     * What it wants of the endpoint for itself.
+     * The settings of this bean's own flow.
      *
-     * @param selector which messages; empty for all
-     * @param prefetch how many messages are sent ahead to each session
-     * @param redelivery for its own failures
-     * @param replay what it wants replayed
-     * @param live what it wants as a live subscriber, if it is to be one
+     * @param selector the message selector; empty for all messages
+     * @param prefetch how many messages are prefetched for each session
+     * @param redelivery the redelivery settings for failures in this bean
+     * @param replay the replay to request, if any
+     * @param live the live subscription, if the bean is a live subscriber
      */
     public record Flow(
             String selector,
@@ -155,11 +155,11 @@ public record ActivationSettings(
     }
 
     /**
-     * How it is delivered.
+     * The settings for delivery to the bean.
      *
      * @param dupsOk whether deliveries without a transaction are acknowledged in batches
-     * @param maxSession 1 and more
-     * @param transactionTimeout zero: the server's default
+     * @param maxSession the number of parallel sessions, at least 1
+     * @param transactionTimeout zero for the server's default
      * @param stopTimeout how long a stop waits for running deliveries
      */
     public record Delivery(
@@ -171,17 +171,17 @@ public record ActivationSettings(
             DeserializationAllowList allowList) {}
 
     /**
-     * When it is paused by itself.
+     * The settings for pausing automatically.
      *
-     * @param failures in a row; 0: never
-     * @param interval after which it goes on; zero: when an administrator says so
+     * @param failures the number of consecutive failures that pauses the bean; 0 disables pausing
+     * @param interval the time after which the bean resumes; zero if an administrator must resume it
      */
     public record Pause(int failures, Duration interval) {}
 
     /**
-     * How a missing destination is waited for.
+     * The retry settings for a missing destination.
      *
-     * @param attempts -1: for ever
+     * @param attempts -1 for no limit
      */
     public record Setup(int attempts, Duration interval) {
         boolean allows(int attemptsMade) {

@@ -7,7 +7,7 @@ import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** What an activation is doing, why, and since when. Guarded by its activation. */
+/** The state of an activation, with its reason and start time. Guarded by the activation's monitor. */
 final class ActivationStatus {
     private static final Logger LOG = SafeLogger.of(ActivationStatus.class);
 
@@ -57,7 +57,7 @@ final class ActivationStatus {
         return since;
     }
 
-    /** Moves on if that is legal; false, and nothing changes, if not. */
+    /** Changes the state. Returns false, and changes nothing, if the transition is not allowed. */
     boolean move(ActivationState next, String why) {
         if (!state.next().contains(next)) {
             return false;
@@ -70,7 +70,7 @@ final class ActivationStatus {
         return true;
     }
 
-    /** The same state for another reason. */
+    /** Replaces the reason without changing the state. */
     void explain(String why) {
         reason = why;
     }

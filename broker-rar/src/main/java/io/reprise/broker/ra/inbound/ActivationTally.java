@@ -2,7 +2,7 @@ package io.reprise.broker.ra.inbound;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** What became of an activation's deliveries. Thread-safe. */
+/** Counts an activation's successful and failed deliveries. Thread-safe. */
 final class ActivationTally {
     private final LongAdder delivered = new LongAdder();
     private final LongAdder failed = new LongAdder();
@@ -13,9 +13,10 @@ final class ActivationTally {
     }
 
     /**
-     * One delivery ended. What the container refused, or is in doubt, is neither a success nor a failure.
+     * Counts a finished delivery. One that the container refused, that failed as part of a batch, or that is in doubt
+     * counts as neither a success nor a failure.
      *
-     * @return whether too many failed in a row
+     * @return whether too many consecutive deliveries have failed
      */
     boolean note(long msgId, Ending ending) {
         return switch (ending) {

@@ -3,11 +3,11 @@ package io.reprise.broker.ra.inbound;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How handing one message to the container went, before its transaction's outcome is looked at: return values and exceptions do not
- * tell that [WILDFLY.md 3].
+ * The result of passing one message to the container. It does not show the transaction's outcome, which return values
+ * and exceptions do not reveal [WILDFLY.md 3].
  *
  * @param kind whether the application saw the message
- * @param failure what was thrown, if anything
+ * @param failure the exception that was thrown, if any
  */
 record Attempt(Kind kind, @Nullable Throwable failure) {
     enum Kind {
@@ -15,7 +15,7 @@ record Attempt(Kind kind, @Nullable Throwable failure) {
         RETURNED,
         /** The listener threw. */
         THREW,
-        /** The container did not let the message through to the application: no attempt [WILDFLY.md 5]. */
+        /** The container did not pass the message to the application, so the delivery is not counted [WILDFLY.md 5]. */
         REFUSED
     }
 

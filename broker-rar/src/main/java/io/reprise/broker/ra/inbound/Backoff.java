@@ -3,8 +3,9 @@ package io.reprise.broker.ra.inbound;
 import java.time.Duration;
 
 /**
- * How long a session rests after a delivery that did not succeed, so that neither a poisonous message nor a container without a free
- * bean is a loop at full speed [WILDFLY.md 5]. A single failure costs nothing; a success ends it. One thread.
+ * Computes a session's delay after an unsuccessful delivery, so that neither a poison message nor an exhausted bean
+ * pool causes a busy loop [WILDFLY.md 5]. The first failure causes no delay, and a success resets the backoff. Not
+ * thread-safe.
  */
 final class Backoff {
     private static final Duration FIRST_AFTER_FAILURE = Duration.ofMillis(10);

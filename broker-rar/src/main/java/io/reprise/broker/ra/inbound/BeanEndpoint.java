@@ -16,8 +16,9 @@ import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One session's way to the bean, and the protocol of one transaction: before, the listener for each message, after, all on one
- * thread [JCA 2.1 §13.5.6, WILDFLY.md 1]. One thread at a time.
+ * Wraps one session's {@link MessageEndpoint} and runs the delivery protocol: {@code beforeDelivery}, the listener for
+ * each message of the transaction, and {@code afterDelivery}, all on the same thread [JCA 2.1 §13.5.6, WILDFLY.md 1].
+ * Used by one thread at a time.
  */
 final class BeanEndpoint {
     private static final Logger LOG = SafeLogger.of(BeanEndpoint.class);
@@ -56,12 +57,12 @@ final class BeanEndpoint {
         this.resource = resource == null ? null : transactions.recoverable(resource);
     }
 
-    /** Whether the container begins a transaction for a delivery to this bean. */
+    /** Returns whether the container begins a transaction for a delivery to this bean. */
     static boolean isTransacted(MessageEndpointFactory factory) throws NoSuchMethodException {
         return factory.isDeliveryTransacted(ON_MESSAGE);
     }
 
-    /** Makes sure that there is somebody to deliver to, before a message is taken. */
+    /** Creates the message endpoint if there is none. Called before a message is requested. */
     void open() throws UnavailableException {
         if (endpoint == null) {
             endpoint = factory.createEndpoint(resource);
@@ -69,9 +70,10 @@ final class BeanEndpoint {
     }
 
     /**
-     * Delivers the messages of one transaction; nothing of it stays on the thread.
+     * Delivers the messages of one transaction. Afterwards no transaction, class loader or interrupt of the delivery is
+     * left on the thread.
      *
-     * @param voteRollback called when the listener threw, before the transaction ends
+     * @param voteRollback called if the delivery fails, before the transaction ends
      */
     Attempt deliver(Messages messages, Runnable voteRollback) {
         MessageEndpoint to = endpoint;
@@ -89,7 +91,7 @@ final class BeanEndpoint {
         }
     }
 
-    /** Between deliveries only [WILDFLY.md 14]. */
+    /** Releases the message endpoint. Must not be called during a delivery [WILDFLY.md 14]. */
     void close() {
         MessageEndpoint leaving = endpoint;
         endpoint = null;
@@ -138,7 +140,10 @@ final class BeanEndpoint {
         }
     }
 
-    /** Any Throwable: a container that is undeploying throws with the transaction unmarked and would commit it [WILDFLY.md 2]. */
+    /**
+     * Catches any Throwable, because an undeploying container throws without marking the transaction for rollback, and
+     * would then commit it [WILDFLY.md 2].
+     */
     private Attempt present(MessageListener listener, Messages messages) {
         Message message;
         try {
@@ -164,7 +169,10 @@ final class BeanEndpoint {
         }
     }
 
-    /** False if the container failed: its endpoint is not used again. The transaction's outcome is not told by this. */
+    /**
+     * Returns false if the container failed, in which case its endpoint is not used again. The result does not show the
+     * transaction's outcome.
+     */
     private static boolean after(MessageEndpoint to) {
         try {
             to.afterDelivery();

@@ -6,7 +6,7 @@ import io.reprise.broker.ra.xa.VpnAccess;
 import jakarta.resource.spi.InvalidPropertyException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 
-/** Makes each session's way to one bean. Immutable. */
+/** Creates the {@link Presenter} for each session of one bean. Immutable. */
 final class BeanSessions {
     private final MessageEndpointFactory factory;
     private final boolean transacted;
@@ -14,7 +14,9 @@ final class BeanSessions {
     private final ActivationSettings.Delivery settings;
     private final AdapterEnvironment environment;
 
-    /** @throws NoSuchMethodException if the bean is no {@code MessageListener} */
+    /**
+     * @throws NoSuchMethodException if the bean is not a {@code MessageListener}
+     */
     BeanSessions(MessageEndpointFactory factory, ActivationSettings settings, AdapterEnvironment environment)
             throws NoSuchMethodException, InvalidPropertyException {
         this.factory = factory;
@@ -32,7 +34,9 @@ final class BeanSessions {
         }
     }
 
-    /** @param outcomes is told how each delivery ended */
+    /**
+     * @param outcomes receives the outcome of each delivery
+     */
     Presenter presenter(CreditReceiver receiver, String vpnName, Presenter.Outcomes outcomes) {
         Settlement settlement = settlement(receiver, environment.engine().vpn(vpnName));
         BeanEndpoint endpoint = new BeanEndpoint(

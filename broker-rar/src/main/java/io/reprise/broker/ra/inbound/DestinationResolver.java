@@ -25,7 +25,7 @@ import java.util.Set;
 import javax.naming.NamingException;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out what an activation's destination is. */
+/** Resolves an activation's destination, VPN and client id from its settings and JNDI. */
 public final class DestinationResolver {
     /** Replace mode binds these to the default VPN, possibly after a bean is activated. */
     private static final Set<String> STANDARD_FACTORIES = Set.of(
@@ -42,25 +42,28 @@ public final class DestinationResolver {
         this.naming = naming;
     }
 
-    /** JNDI. */
+    /** Looks up JNDI names. */
     public interface Naming {
         Object lookup(String name) throws NamingException;
     }
 
-    /** A destination by name, of a kind that may not be known. */
+    /** A destination's name, with its kind if that is known. */
     record Named(String name, @Nullable EndpointKind kind, Origin origin) {}
 
-    /** Where an activation is at home. */
+    /** The VPN and client id that an activation uses. */
     private record Home(String vpnName, String clientId) {}
 
-    /** @throws InvalidPropertyException if the bound object is no destination, of another kind, or of a kind that is not built */
+    /**
+     * @throws InvalidPropertyException if the bound object is not a destination, or its kind differs from the
+     *     configured one or is unsupported
+     */
     ResolvedDestination resolve(ActivationSettings settings) throws InvalidPropertyException {
         Home home = home(settings.identity());
         ActivationSettings.Destination wanted = settings.destination();
         Named found = wanted.lookedUp() ? lookedUp(wanted) : new Named(wanted.name(), wanted.kind(), Origin.NAMED);
         EndpointKind kind = found.kind() == null ? EndpointKind.QUEUE : found.kind();
         refuseOptions(kind, found.name());
-        refuseOptions(EndpointKind.TOPIC_ENDPOINT, wanted.name()); // a guess may have cut them off
+        refuseOptions(EndpointKind.TOPIC_ENDPOINT, wanted.name()); // a guessed name may have lost its options
         try {
             return kind == EndpointKind.QUEUE ? queue(found, settings, home) : topic(found, settings, home);
         } catch (BrokerException e) {
@@ -88,7 +91,7 @@ public final class DestinationResolver {
         }
     }
 
-    /** Properties win over the connection factory, that wins over the default. */
+    /** Activation properties take precedence over the connection factory, which takes precedence over the default. */
     private Home home(ActivationSettings.Identity identity) throws InvalidPropertyException {
         Home otherwise = identity.connectionFactoryLookup().isEmpty()
                 ? DEFAULT_HOME
@@ -139,7 +142,10 @@ public final class DestinationResolver {
         return new Named(name, wanted.kind(), Origin.GUESSED);
     }
 
-    /** Options are for an application's own consumers; a bean has properties for it. */
+    /**
+     * Destination options are meant for consumers that an application creates. A bean uses activation properties
+     * instead.
+     */
     private static void refuseOptions(EndpointKind kind, String name) throws InvalidPropertyException {
         if (Destinations.haveOptions(kind == EndpointKind.QUEUE, name)) {
             throw new InvalidPropertyException("destination: '" + name

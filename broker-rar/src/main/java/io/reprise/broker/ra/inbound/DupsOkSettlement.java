@@ -16,8 +16,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Without a transaction, in batches: an acknowledgement may be late by a batch, a tenth of a second or the next pause, and what was not
- * acknowledged comes again. One batch is on its way while the next gathers.
+ * Acknowledges non-transacted deliveries in batches. A batch is sent when it is full, when it is older than 100 ms, or
+ * when the session becomes idle. Messages whose acknowledgement is lost are redelivered. One batch is being committed
+ * while the next is collected.
  */
 final class DupsOkSettlement implements Settlement {
     private static final Logger LOG = SafeLogger.of(DupsOkSettlement.class);
@@ -38,7 +39,7 @@ final class DupsOkSettlement implements Settlement {
         this.nanoTime = nanoTime;
     }
 
-    /** What is overdue does not wait for a listener that may take long. */
+    /** Sends an overdue batch first, because the listener may take a long time. */
     @Override
     public void begin(Delivery delivery) {
         if (!gathered.isEmpty() && nanoTime.getAsLong() - gatheredSinceNanos > MAX_AGE_NANOS) {

@@ -1,15 +1,15 @@
 package io.reprise.broker.ra.inbound;
 
-/** What became of one delivery. */
+/** The outcome of one delivery to a bean. */
 enum Ending {
-    /** Acknowledged, or about to be in a batch. */
+    /** The message was acknowledged, or will be as part of a batch. */
     DONE,
     /** Failed: it comes again, counted. */
     FAILED,
-    /** Given back: it comes again, uncounted. */
+    /** The bean did not get the message. It is redelivered without counting an attempt. */
     REFUSED,
     /** Its batch failed. It is delivered again in its own transaction, uncounted. */
     BATCH_FAILED,
-    /** Prepared and undecided: the transaction manager's recovery will tell. */
+    /** The transaction is prepared but undecided. The transaction manager's recovery will resolve it. */
     IN_DOUBT
 }

@@ -27,9 +27,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One activation of a bean: waits for the engine and the endpoint, is bound by one flow while they are there and it isn't paused, and
- * stops. A new one is made for each {@code endpointActivation}, also with the same objects after suspend or stop-delivery [WILDFLY.md
- * 11]. Thread-safe.
+ * One activation of a message-driven bean. It waits for the engine and the endpoint, and keeps one flow bound while
+ * both are available and it is not paused.
+ *
+ * <p>Each {@code endpointActivation} creates a new instance, even if the container passes the same objects after a
+ * suspend or stop-delivery [WILDFLY.md 11]. Thread-safe.
  */
 public final class EndpointActivation implements Activation {
     private static final Logger LOG = SafeLogger.of(EndpointActivation.class);
@@ -57,7 +59,9 @@ public final class EndpointActivation implements Activation {
     /** The next attempt to bind, or the end of a pause. */
     private Works.@Nullable Delayed next;
 
-    /** @param name tells it from the other activations of the adapter */
+    /**
+     * @param name distinguishes it from the adapter's other activations
+     */
     EndpointActivation(
             String name,
             BeanSessions bean,
@@ -73,7 +77,7 @@ public final class EndpointActivation implements Activation {
         this.tally = new ActivationTally(new FailureStreak(settings.pause().failures()));
     }
 
-    /** Begins; does not wait for anything. */
+    /** Starts the activation without blocking. */
     @Override
     public void start() {
         environment.engine().whenThere(there -> {
@@ -92,7 +96,7 @@ public final class EndpointActivation implements Activation {
         });
     }
 
-    /** No new presentation; waits for running deliveries, at most {@code stopTimeout}. A second call does nothing. */
+    /** Stops new deliveries, and waits up to {@code stopTimeout} for running ones. A second call does nothing. */
     @Override
     public void stop() {
         FlowDelivery stopping;
@@ -169,14 +173,14 @@ public final class EndpointActivation implements Activation {
         }
     }
 
-    /** Nothing is wrong with it, or nothing any more. */
+    /** Clears the alarms for a paused or unbound activation. */
     private void clearAlarms() {
         for (AlarmCode code : ALARMS) {
             there().alarms().clear(code, vpn(), name, environment.clock().instant());
         }
     }
 
-    /** It can't consume now. */
+    /** Reports through the health check and an alarm that the activation cannot consume. */
     private void unbound(String why) {
         health().unbound(name, vpn(), why);
         there().alarms()
@@ -201,7 +205,9 @@ public final class EndpointActivation implements Activation {
         return endpoint.destination().vpnName();
     }
 
-    /** @param interval after which it resumes by itself; zero: not by itself */
+    /**
+     * @param interval the time after which it resumes automatically; zero to stay paused
+     */
     private boolean pause(Set<ActivationState> from, String why, Duration interval) {
         FlowDelivery stopping;
         synchronized (this) {
@@ -243,7 +249,7 @@ public final class EndpointActivation implements Activation {
             status.move(ActivationState.WAITING, "resumed");
             cancelNext();
             attempts = 0;
-            bindsNow = delivery == null; // else when its last deliveries are back: maxSession is kept
+            bindsNow = delivery == null; // otherwise it binds after the running deliveries, so that maxSession holds
         }
         if (wasPaused) {
             tellResumed();
@@ -400,7 +406,10 @@ public final class EndpointActivation implements Activation {
         }
     }
 
-    /** A password that is wrong stays so, and the server locks out a user for whom it is given again and again. */
+    /**
+     * Retrying cannot fix a rejected replay or a wrong password, and the server locks a user out after repeated failed
+     * logins.
+     */
     private static boolean isHopeless(RuntimeException e) {
         return e instanceof ReplayRefusedException
                 || e instanceof BrokerException refusal && refusal.code() == ErrorCode.UNAUTHORIZED;

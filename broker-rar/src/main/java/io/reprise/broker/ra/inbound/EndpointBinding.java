@@ -19,7 +19,10 @@ import java.time.InstantSource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** An activation's way to its endpoint: which one that is, and each attempt to be bound to it. One attempt at a time. */
+/**
+ * Tracks which endpoint an activation consumes from, and binds a flow to it. Only one attempt to bind may run at a
+ * time.
+ */
 final class EndpointBinding {
     private final ActivationSettings settings;
     private final DestinationResolver resolver;
@@ -30,10 +33,10 @@ final class EndpointBinding {
     private volatile @Nullable TemporaryEndpoint held;
 
     /**
-     * A way to an endpoint, or to the live side.
+     * Creates a binding to an endpoint or a live stream.
      *
-     * @param clientName what administrators see on the endpoint: the activation's name
-     * @param place where it goes on as a live subscriber
+     * @param clientName the activation's name, which administrators see on the endpoint
+     * @param livePosition the position from which a live subscriber resumes
      */
     EndpointBinding(
             String clientName,
@@ -50,16 +53,16 @@ final class EndpointBinding {
         this.replay = new ActivationReplay(clientName, clock);
     }
 
-    /** Where it consumes, as far as is known. Any thread. */
+    /** Returns the destination as last resolved. May be called from any thread. */
     ResolvedDestination destination() {
         return destination;
     }
 
     /**
-     * Binds it; what it wants replayed is on its way when it returns, and no message was taken.
+     * Binds a flow. On return, any configured replay has started and no message has been consumed.
      *
-     * @throws ReplayRefusedException if it wants a replay that it can't have: to try again is of no use
-     * @throws BrokerException if it can't be, now
+     * @throws ReplayRefusedException if the replay is rejected; a retry cannot succeed
+     * @throws BrokerException if the flow cannot be bound now
      */
     ConsumerFlow bind(BrokerSpi broker) {
         lookAgain();
@@ -85,7 +88,7 @@ final class EndpointBinding {
         }
     }
 
-    /** The endpoint stays while the activation lives, also while it is paused: its messages gather. */
+    /** The temporary endpoint exists as long as the activation, so messages accumulate on it during a pause. */
     private ConsumerFlow temporary(BrokerSpi broker, Caller caller) {
         ActivationSettings.Flow wanted = settings.flow();
         TemporaryEndpoint mine = held;
@@ -108,7 +111,7 @@ final class EndpointBinding {
             return broker.redelivery().bindFlow(caller, request);
         } catch (BrokerException e) {
             if (e.code() == ErrorCode.NOT_FOUND) {
-                release(); // the VPN was opened anew while this was paused: the next attempt makes another
+                release(); // the VPN was reopened during a pause; the next attempt creates a new one
             }
             throw e;
         }
@@ -120,7 +123,7 @@ final class EndpointBinding {
                 vpn, destination.topic(), wanted.live().orElseThrow(), wanted.selector(), clientName, place);
     }
 
-    /** The activation has ended, or the broker has ended what it was bound to: a temporary endpoint goes. */
+    /** Closes the temporary endpoint, if any. Called when the activation stops or the broker ends its flow. */
     void release() {
         TemporaryEndpoint mine = held;
         held = null;

@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One attempt to bind an activation: the endpoint is created where that is asked for, gets what it lacks, and is bound. */
+/**
+ * One attempt to bind an activation: creates the endpoint if so configured, adds missing settings and subscriptions,
+ * and binds a flow.
+ */
 final class EndpointSetup {
     private static final Logger LOG = SafeLogger.of(EndpointSetup.class);
 
@@ -49,7 +52,10 @@ final class EndpointSetup {
         this.settings = settings;
     }
 
-    /** @throws BrokerException if it is missing and may not be created, is not what is wanted, or does not take another consumer */
+    /**
+     * @throws BrokerException if the endpoint is missing and may not be created, conflicts with the settings, or
+     *     accepts no further consumer
+     */
     ConsumerFlow bind(String clientName, Optional<String> deadMessageQueue) {
         boolean queue = destination.kind() == EndpointKind.QUEUE;
         String name = queue ? provideQueue() : provideSubscription();
@@ -116,7 +122,10 @@ final class EndpointSetup {
         return name;
     }
 
-    /** A JNDI name that is merely not bound yet must not cost a subscription its messages. */
+    /**
+     * Protects a subscription's messages, which a change of topic would delete, when a JNDI name is merely not bound
+     * yet.
+     */
     private void refuseGuessedTopicChange(EndpointView existing) {
         String given = settings.destination().name();
         boolean unboundJndiName = destination.guessed() && (given.contains("/") || given.startsWith("java:"));

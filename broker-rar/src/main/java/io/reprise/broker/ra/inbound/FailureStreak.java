@@ -1,9 +1,10 @@
 package io.reprise.broker.ra.inbound;
 
 /**
- * Failed deliveries in a row, over all sessions of an activation. It is too long when it has reached the limit and more than one
- * message is in it: a poisonous message that fails alone, however often, says nothing about the others. Thread-safe; a success while
- * nothing failed costs one read.
+ * Counts consecutive failed deliveries across all sessions of an activation. The streak is too long when it reaches the
+ * limit and involves more than one message, because a single poison message says nothing about the others.
+ *
+ * <p>Thread-safe. A success costs one volatile read if there is no streak.
  */
 final class FailureStreak {
     private final int limit;
@@ -11,12 +12,14 @@ final class FailureStreak {
     private long firstMsgId;
     private boolean several;
 
-    /** @param limit failures; 0 for none */
+    /**
+     * @param limit the number of failures at which the streak is too long; 0 for no limit
+     */
     FailureStreak(int limit) {
         this.limit = limit;
     }
 
-    /** A delivery succeeded, or everything begins anew: the row is over. */
+    /** Ends the streak, after a successful delivery or a new bind. */
     void end() {
         if (failures != 0) {
             clear();
@@ -29,9 +32,9 @@ final class FailureStreak {
     }
 
     /**
-     * A delivery failed.
+     * Counts a failed delivery.
      *
-     * @return whether there are too many now
+     * @return whether the streak is now too long
      */
     synchronized boolean failed(long msgId) {
         if (failures == 0) {
@@ -42,7 +45,7 @@ final class FailureStreak {
         return limit > 0 && several && failures >= limit;
     }
 
-    /** How long it is. */
+    /** Returns the number of consecutive failures. */
     int length() {
         return failures;
     }

@@ -60,7 +60,7 @@ final class FlowDelivery {
         return !flow.isActive() && endReason().isEmpty();
     }
 
-    /** Why the broker ended it; empty while it lives. */
+    /** Returns why the broker ended the flow; empty while it is open. */
     String endReason() {
         return end().map(FlowEnd::reason).orElse("");
     }
@@ -69,13 +69,18 @@ final class FlowDelivery {
         return flow.end();
     }
 
-    /** No new presentation; running ones go on. What was merely buffered goes back uncounted. */
+    /**
+     * Stops new deliveries and lets running ones finish. Prefetched messages are released without counting an attempt.
+     */
     void stop() {
         flow.close();
         sessions.forEach(SessionDelivery::stop);
     }
 
-    /** Waits for running deliveries; interrupts are kept for after the wait. False if some still run. */
+    /**
+     * Waits for running deliveries, and returns false if some are still running at the timeout. An interrupt is
+     * restored after the wait.
+     */
     boolean awaitStopped(Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         boolean interrupted = false;

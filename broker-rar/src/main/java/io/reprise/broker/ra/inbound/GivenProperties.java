@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Activation properties as they were given, read one by one; problems and remarks gather, so that all of them are told together. Each
- * problem names the property, the value and what is allowed. One thread.
+ * The unparsed activation properties, with typed accessors. Problems and warnings are collected so that all can be
+ * reported together. Each problem names the property, its value and the allowed values. Not thread-safe.
  */
 final class GivenProperties {
     private static final long MAX_MILLIS = Integer.MAX_VALUE;
@@ -82,7 +82,7 @@ final class GivenProperties {
                 .orElse(otherwise);
     }
 
-    /** A duration: a bare number counts in {@code unit}. */
+    /** Parses an ISO 8601 duration, or a plain number as a multiple of {@code unit}. */
     Optional<Duration> duration(ActivationProperty property, Duration unit) {
         return parsed(property, value -> {
             Duration duration = value.startsWith("P") || value.startsWith("p")
@@ -95,7 +95,7 @@ final class GivenProperties {
         });
     }
 
-    /** One of some words, in any case. */
+    /** Parses one of a fixed set of keywords, ignoring case. */
     <T> Optional<T> oneOf(ActivationProperty property, Map<String, T> meanings) {
         return parsed(property, value -> {
             T meaning = meanings.get(value.toLowerCase(Locale.ROOT));
@@ -106,7 +106,7 @@ final class GivenProperties {
         });
     }
 
-    /** What an endpoint's attribute of that type may be. */
+    /** Parses a value by the rules of an endpoint attribute. */
     <T> Optional<T> attribute(ActivationProperty property, EndpointAttribute<T> attribute) {
         return parsed(property, value -> {
             T read = attribute.required(EndpointKind.QUEUE).read(json(value.toLowerCase(Locale.ROOT)));

@@ -21,7 +21,9 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.transaction.xa.XAResource;
 
-/** All activations of an adapter, told apart by the identity of the container's objects [WILDFLY.md 10]. Thread-safe. */
+/**
+ * Holds all activations of an adapter, keyed by the identity of the container's objects [WILDFLY.md 10]. Thread-safe.
+ */
 public final class InboundDelivery {
     private static final Logger LOG = SafeLogger.of(InboundDelivery.class);
 
@@ -35,7 +37,7 @@ public final class InboundDelivery {
         this.naming = naming;
     }
 
-    /** The container's objects, by identity: it makes no promise about their equality. */
+    /** Compares the container's objects by identity, because their {@code equals} is unspecified. */
     private record Key(MessageEndpointFactory factory, ActivationSpec spec) {
         @Override
         public boolean equals(Object other) {
@@ -51,10 +53,10 @@ public final class InboundDelivery {
     private record Entry(Activation activation, String vpnName) {}
 
     /**
-     * Activates a bean. A second activation with the same objects changes nothing: WildFly makes one when delivery is started while
-     * the server is suspended.
+     * Activates a bean. A second activation with the same objects is ignored; WildFly makes one when delivery is
+     * started while the server is suspended.
      *
-     * @throws ResourceException if the configuration can't be; then nothing has changed
+     * @throws ResourceException if the configuration is invalid; nothing has changed in that case
      */
     public void activate(MessageEndpointFactory factory, RepriseActivationSpec spec) throws ResourceException {
         ActivationSettings settings = spec.settings();
@@ -96,7 +98,10 @@ public final class InboundDelivery {
         }
     }
 
-    /** Deactivates; waits for running deliveries, bounded. Without effect if it is not active. */
+    /**
+     * Deactivates a bean, and waits up to its {@code stopTimeout} for running deliveries. Does nothing if it is not
+     * active.
+     */
     public void deactivate(MessageEndpointFactory factory, ActivationSpec spec) {
         Entry entry;
         synchronized (activations) {
@@ -107,7 +112,7 @@ public final class InboundDelivery {
         }
     }
 
-    /** Deactivates what the container has not. */
+    /** Stops the activations that the container has not deactivated. */
     public void stopAll() {
         List<Entry> left;
         synchronized (activations) {
@@ -117,7 +122,10 @@ public final class InboundDelivery {
         left.forEach(entry -> entry.activation().stop());
     }
 
-    /** If any of these is active here, one resource for each VPN there is; light, so that scans leak nothing. */
+    /**
+     * Returns one recovery resource for each VPN if any of the given activations is active here. The resources need no
+     * closing, so recovery scans leak nothing.
+     */
     public XAResource[] recoveryResources(ActivationSpec[] specs) {
         Collection<String> vpns = new TreeSet<>();
         synchronized (activations) {
@@ -161,7 +169,7 @@ public final class InboundDelivery {
         return (bean == null ? "bean" : bean.getName()) + "#" + numbers.incrementAndGet();
     }
 
-    /** WildFly drops unknown names with a warning only: what counts is shown. */
+    /** Logs the effective settings, because WildFly drops unknown properties with only a warning. */
     private static void logEffective(String name, ActivationSettings settings, ResolvedDestination destination) {
         LOG.log(Level.INFO, "{0} is activated on {1}: {2}", name, destination, settings.shown());
         if (destination.guessed()) {

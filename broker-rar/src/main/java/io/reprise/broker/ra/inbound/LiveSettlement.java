@@ -5,8 +5,9 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 
 /**
- * A live subscriber's: nothing is acknowledged, and what was presented doesn't come again, whatever became of the bean's transaction
- * [spec 3.4]. What the bean has not seen goes back.
+ * Settles a live subscriber's deliveries. Nothing is acknowledged, and a presented message is never redelivered,
+ * whatever the outcome of the bean's transaction (see docs/snapshots.md). A message that the bean has not seen is
+ * released.
  */
 final class LiveSettlement implements Settlement {
     private final CreditReceiver receiver;

@@ -4,13 +4,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The setters for names that properties have in other adapters and old servers. Everything is text here: what it means, and whether
- * it may be, is said by one parser with one wording. Used by the container's deploying thread only.
+ * The setters for property names used by other adapters and older servers. Values are kept as text, so that {@link
+ * ActivationParser} validates all of them with consistent messages. Used only by the container's deployment thread.
  */
 public abstract class OtherNames {
     private final Map<String, String> given = new LinkedHashMap<>();
 
-    /** What was set, by the names that were used. */
+    /** Returns the values that were set, keyed by the names that were used. */
     Map<String, String> given() {
         return given;
     }

@@ -15,7 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One session's deliveries: made a message, handed to the bean, settled. One thread at a time. */
+/**
+ * Converts one session's deliveries to Jakarta Messaging messages, passes them to the bean and settles them. Used by
+ * one thread at a time.
+ */
 final class Presenter {
     private static final Logger LOG = SafeLogger.of(Presenter.class);
 
@@ -26,7 +29,7 @@ final class Presenter {
     private final BatchLimit limit;
     private final Outcomes outcomes;
 
-    /** Is told how each delivery ended, on its thread. */
+    /** Receives the outcome of each delivery, on the delivery thread. */
     interface Outcomes {
         void ended(Delivery delivery, Ending ending);
     }
@@ -46,7 +49,7 @@ final class Presenter {
         this.outcomes = outcomes;
     }
 
-    /** To be called before a message is taken. */
+    /** Creates the message endpoint. Must be called before a message is requested. */
     void open() throws UnavailableException {
         endpoint.open();
     }
@@ -71,7 +74,7 @@ final class Presenter {
         return ending;
     }
 
-    /** The session pauses: what is gathered is settled. */
+    /** Sends any batched acknowledgements, because the session is becoming idle. */
     void idle() {
         settlement.idle();
     }
@@ -81,7 +84,7 @@ final class Presenter {
         endpoint.close();
     }
 
-    /** Extends a list of one delivery while the bean consumes it. */
+    /** The messages of one transaction. It starts with one delivery, and adds more as the bean consumes them. */
     private final class Batch implements BeanEndpoint.Messages {
         private final List<Delivery> deliveries;
         private final Message first;

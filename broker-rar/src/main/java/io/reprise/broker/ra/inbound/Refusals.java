@@ -4,8 +4,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a container that does not take the message from an application that fails with it [WILDFLY.md 5]. By names and codes: the
- * adapter links against no class of the server.
+ * Distinguishes a container that refuses a delivery from an application that fails to process it [WILDFLY.md 5]. It
+ * matches class names and message codes, because the adapter links against no server class.
  */
 final class Refusals {
     private static final Set<String> TYPES = Set.of(
@@ -13,7 +13,7 @@ final class Refusals {
             "jakarta.resource.spi.work.WorkRejectedException",
             "org.jboss.as.ejb3.component.EJBComponentUnavailableException");
 
-    /** Undeploying or suspended; no free bean in time. */
+    /** The server is undeploying or suspended (0421), or no bean instance became free in time (0378). */
     private static final Set<String> CODES = Set.of("WFLYEJB0421", "WFLYEJB0378");
 
     private static final int MAX_DEPTH = 5;
@@ -21,9 +21,9 @@ final class Refusals {
     private Refusals() {}
 
     /**
-     * Whether the container refused.
+     * Returns whether the container refused the delivery.
      *
-     * @param bean the bean's class: if its own code shows in a stack trace, the application has seen the message
+     * @param bean the bean's class; if it appears in the stack trace, the application has seen the message
      */
     static boolean isRefusal(Throwable thrown, @Nullable Class<?> bean) {
         Throwable current = thrown;

@@ -2,7 +2,7 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.error.BrokerException;
 
-/** The replay that an activation wants can't be had: the activation fails, instead of being tried again [spec 2.5]. */
+/** Signals that an activation's replay was rejected. The activation fails instead of retrying (see docs/replay.md). */
 final class ReplayRefusedException extends BrokerException {
     private static final long serialVersionUID = 1L;
 

@@ -7,9 +7,9 @@ import jakarta.resource.spi.ResourceAdapter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The activation configuration of a bean, as the container fills it [JCA 2.1 §13.4.2]; what each property means is in {@link
- * ActivationProperty}. Keeps identity equality: activations are told apart by it [WILDFLY.md 10]. Used by the container's deploying
- * thread only.
+ * A bean's activation configuration, as set by the container [JCA 2.1 §13.4.2]. {@link ActivationProperty} describes
+ * each property. It keeps identity equality, by which activations are distinguished [WILDFLY.md 10]. Used only by the
+ * container's deployment thread.
  */
 public class RepriseActivationSpec extends OtherNames implements ActivationSpec {
     private final LivePlace place = new LivePlace();
@@ -20,15 +20,19 @@ public class RepriseActivationSpec extends OtherNames implements ActivationSpec 
     public void validate() throws InvalidPropertyException {}
 
     /**
-     * The settings that this configuration means.
+     * Parses and validates the properties.
      *
-     * @throws InvalidPropertyException naming every property whose value is bad, contradicts another, or is not built
+     * @throws InvalidPropertyException naming every property that is invalid, conflicts with another, or is not
+     *     supported
      */
     public ActivationSettings settings() throws InvalidPropertyException {
         return ActivationParser.parse(given());
     }
 
-    /** How far a live subscriber has come: delivery that is stopped and started again comes with this same object [WILDFLY.md 11]. */
+    /**
+     * Returns a live subscriber's position. It is kept here because the container reuses this object when delivery is
+     * stopped and restarted [WILDFLY.md 11].
+     */
     LivePlace place() {
         return place;
     }

@@ -5,14 +5,14 @@ import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 
 /**
- * Where an activation consumes.
+ * The destination that an activation consumes from.
  *
- * @param vpnName the VPN
  * @param kind queue or topic endpoint
- * @param endpointName the endpoint's name; of a temporary one what consumers share it by, else empty; of a live subscriber empty
- * @param subscriptions what it shall attract; the one topic of a topic endpoint
- * @param createdIfMissing whether it is created: a queue by {@code autoCreate}, a durable subscription always [JMS 3.1 §4.2.3]
- * @param source what messages come from
+ * @param endpointName the endpoint's name; for a shared temporary subscription, the name by which it is shared; empty
+ *     for other temporary subscriptions and for live subscribers
+ * @param subscriptions the topic filters of a queue, or the single topic of a topic endpoint
+ * @param createdIfMissing true for a queue with {@code autoCreate}, and for every durable subscription [JMS 3.1 §4.2.3]
+ * @param source where the messages come from
  * @param origin where the name comes from
  */
 public record ResolvedDestination(
@@ -42,15 +42,15 @@ public record ResolvedDestination(
         return origin == Origin.DECLARED;
     }
 
-    /** What an activation's messages come from. */
+    /** The source of an activation's messages. */
     enum Source {
         /** A queue, or the topic endpoint of a durable subscription. */
         ENDPOINT,
-        /** A topic endpoint of its own, while it is active. */
+        /** A private topic endpoint that exists while the activation does. */
         TEMPORARY,
-        /** A topic endpoint that consumers share while there are any. */
+        /** A shared topic endpoint that exists while it has consumers. */
         SHARED_TEMPORARY,
-        /** The live side. */
+        /** A live subscription, without an endpoint. */
         LIVE
     }
 
@@ -60,12 +60,12 @@ public record ResolvedDestination(
                 && subscriptions.equals(other.subscriptions);
     }
 
-    /** What administrators see of it. */
+    /** Returns the name that administrators see. */
     String shownName() {
         return endpointName.isEmpty() ? topic().text() : endpointName;
     }
 
-    /** The one topic. */
+    /** Returns the single topic of a topic destination. */
     TopicFilter topic() {
         return subscriptions.get(0);
     }

@@ -20,10 +20,13 @@ import java.util.function.Function;
 final class SessionDelivery implements ConsumerHandler {
     private static final Logger LOG = SafeLogger.of(SessionDelivery.class);
 
-    /** After the last message the thread stays a little: the next one is often near, and changing threads costs more. */
+    /**
+     * How long the thread waits after the last message. Another often follows soon, and switching threads would cost
+     * more.
+     */
     private static final Duration LINGER = Duration.ofMillis(20);
 
-    /** How long the thread is kept while others wait for one. */
+    /** How long the session may keep its thread while other tasks wait for one. */
     private static final long SLICE_NANOS = Duration.ofMillis(100).toNanos();
 
     private static final Duration AFTER_A_FAULT = Duration.ofSeconds(1);
@@ -40,7 +43,9 @@ final class SessionDelivery implements ConsumerHandler {
     private volatile boolean stopping;
     private volatile long sliceEndNanos;
 
-    /** @param ended called once, when the session is closed and everything of it has come back */
+    /**
+     * @param onClosed called once, after the session has closed and all its deliveries have finished
+     */
     SessionDelivery(
             DeliverySettler vpn,
             ConsumerFlow flow,
@@ -59,7 +64,10 @@ final class SessionDelivery implements ConsumerHandler {
         finishTask();
     }
 
-    /** No further message is taken; a running delivery finishes first. Any thread; does not wait. */
+    /**
+     * Stops requesting messages, and lets a running delivery finish. May be called from any thread, and does not wait
+     * for that delivery.
+     */
     void stop() {
         synchronized (this) {
             if (stopping) {

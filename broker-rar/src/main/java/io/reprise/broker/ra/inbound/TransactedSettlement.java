@@ -55,7 +55,7 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
                 .acknowledge(next);
     }
 
-    /** Also for what the container begins with this delivery later. */
+    /** Also applies to a branch that the container starts for this delivery later. */
     @Override
     public void voteRollback() {
         mustRollBack = true;

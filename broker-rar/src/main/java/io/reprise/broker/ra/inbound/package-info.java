@@ -1,4 +1,7 @@
-/** Delivery to message-driven beans: activation, its properties, sessions, and the protocol of one delivery [JCA 2.1 §13]. */
+/**
+ * Delivery to message-driven beans: activations, their properties and sessions, and the delivery protocol [JCA 2.1
+ * §13].
+ */
 @NullMarked
 package io.reprise.broker.ra.inbound;
 
