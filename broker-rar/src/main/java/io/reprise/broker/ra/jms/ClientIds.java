@@ -11,7 +11,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The client ids in use on one broker or cluster. Within a VPN each names one connection at a time [JMS 3.1 §6.1.2]. Thread-safe. */
+/**
+ * Tracks the client ids in use on one broker or cluster. Within a VPN, only one connection at a time may use a client
+ * id [JMS 3.1 §6.1.2]. Thread-safe.
+ */
 public final class ClientIds {
     private final BrokerSpi broker;
     private final Set<Key> inUse = ConcurrentHashMap.newKeySet();
@@ -33,7 +36,7 @@ public final class ClientIds {
     /**
      * Reserves the id and returns the action that frees it. In a cluster, both wait for the VPN's owner.
      *
-     * @param displaced is told if another node's connection took the id while the owner changed
+     * @param onDisplaced called if a connection on another node took the id during a change of owner
      * @throws BrokerException if the VPN has no owner
      */
     public Runnable take(String vpnName, String clientId, Consumer<BrokerException> displaced)
@@ -57,7 +60,7 @@ public final class ClientIds {
         return reservation::free;
     }
 
-    /** Renews its lock at each new owner. */
+    /** A reserved client id. In a cluster it holds a lock, which it acquires again when the VPN's owner changes. */
     private final class Reservation {
         private final Key key;
         private final Consumer<BrokerException> displaced;
@@ -75,7 +78,7 @@ public final class ClientIds {
                     .orElseThrow()
                     .tryLock(key.vpnName(), "jms/" + key.clientId(), "", () -> {
                         if (lost.compareAndSet(false, true)) {
-                            // The connection learns from VpnEndListeners if the VPN is gone.
+                            // Failures are ignored here: VpnEndListeners notifies the connection if the VPN is gone.
                             new OwnerRetry(broker, key.vpnName()).start(() -> !freed, this::renew, gone -> {});
                         }
                     })

@@ -7,7 +7,7 @@ import jakarta.jms.JMSException;
 import java.io.ObjectInputFilter;
 import org.apache.qpid.jms.JmsDestination;
 
-/** The context of the messages of one connection or bean. */
+/** The {@link MessageContext} for the messages of one connection or message-driven bean. */
 public record ClientMessageContext(DeserializationAllowList allowList) implements MessageContext {
     @Override
     public JmsDestination destinationOf(TopicName topic) {

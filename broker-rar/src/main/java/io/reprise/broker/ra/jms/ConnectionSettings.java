@@ -3,18 +3,18 @@ package io.reprise.broker.ra.jms;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a connection is opened with.
+ * The settings with which a connection is opened.
  *
- * @param clientId the client id, or null: the application may set one
- * @param allowList what object messages may bring to life
- * @param sendsDirect whether messages are sent directly that don't say otherwise by {@code JMS_Reprise_DeliveryMode} [spec 1.5]
+ * @param clientId the client id, or null to let the application set one
+ * @param allowList the classes that an ObjectMessage may deserialize
+ * @param sendsDirect whether messages are sent as direct messages unless they set {@code JMS_Reprise_DeliveryMode}
  */
 public record ConnectionSettings(@Nullable String clientId, DeserializationAllowList allowList, boolean sendsDirect) {
-    /** No client id, no restriction, guaranteed. */
+    /** No client id, unrestricted deserialization and guaranteed delivery. */
     public static final ConnectionSettings DEFAULTS =
             new ConnectionSettings(null, DeserializationAllowList.EVERYTHING, false);
 
-    /** The same, but direct unless a message says otherwise. */
+    /** Returns a copy that sends direct messages by default. */
     public ConnectionSettings sendingDirect() {
         return new ConnectionSettings(clientId, allowList, true);
     }

@@ -17,7 +17,10 @@ import org.apache.qpid.jms.meta.JmsConnectionInfo;
 import org.apache.qpid.jms.meta.JmsConsumerInfo;
 import org.jspecify.annotations.Nullable;
 
-/** Translates a connection's requests for consumers, browsers and temporary queues into calls of the broker. Thread-safe. */
+/**
+ * Translates a connection's requests for consumers, browsers and temporary queues into calls to the broker.
+ * Thread-safe.
+ */
 final class ConsumerBinding {
     private final VpnSpi vpn;
     private final BrokerSpi broker;
@@ -27,7 +30,9 @@ final class ConsumerBinding {
     private final ConsumerFlows flows;
     private volatile boolean noLocalUsed;
 
-    /** @param clock from which relative times of replays count back */
+    /**
+     * @param clock supplies the current time for relative replay start times
+     */
     ConsumerBinding(VpnSpi vpn, BrokerSpi broker, Caller caller, JmsConnectionInfo connection, InstantSource clock) {
         this.vpn = vpn;
         this.broker = broker;
@@ -46,10 +51,11 @@ final class ConsumerBinding {
     }
 
     /**
-     * Binds it, and asks for the replay that its destination's options want before it takes a message.
+     * Binds a consumer. If its destination options request a replay, starts that before the first delivery.
      *
      * @param connectionEnlisted whether all sessions of the connection work in one JTA transaction, and so count as one
-     * @throws BrokerException if the engine refuses; then nothing has changed
+     *     session
+     * @throws BrokerException if the engine rejects the request; nothing has changed in that case
      */
     ConsumerFlow bind(JmsConsumerInfo info, boolean connectionEnlisted) {
         ConsumerRequest.Kind kind = info.getDestination().isQueue()
@@ -82,12 +88,12 @@ final class ConsumerBinding {
         return declaredQueues;
     }
 
-    /** Ends the durable subscription of that name. */
+    /** Deletes the named durable subscription. */
     void unsubscribe(String subscriptionName) {
         broker.routing().unsubscribe(caller, SubscriptionEndpoint.nameOf(explicitClientId(), subscriptionName));
     }
 
-    /** The consumer's selector, narrowed for {@code noLocal}, which is defined only for topics. */
+    /** Returns the consumer's selector, extended with the {@code noLocal} condition, which applies only to topics. */
     private String selector(JmsConsumerInfo info) {
         String selector = info.getSelector() == null ? "" : info.getSelector().strip();
         if (!info.isNoLocal() || info.getDestination().isQueue()) {

@@ -26,9 +26,10 @@ import java.time.InstantSource;
 import java.util.List;
 
 /**
- * Binds a client's consumers to a queue, a durable or temporary topic endpoint, or the live side. Thread-safe.
+ * Binds a client's consumers to a queue or to a durable or temporary topic endpoint, or opens a live subscription.
+ * Thread-safe.
  *
- * @param clock from which relative replay times count back
+ * @param clock supplies the current time for relative replay start times
  */
 public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, InstantSource clock) {
     /**
@@ -102,7 +103,7 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
         return bind(request, EndpointKind.TOPIC_ENDPOINT, request.subscription(), List.of(topic));
     }
 
-    /** A topic endpoint applies the selector itself. */
+    /** Binds to an endpoint. The selector is not passed for a topic endpoint, which applies it itself. */
     private ConsumerFlow bind(ConsumerRequest request, EndpointKind kind, String name, List<TopicFilter> topics) {
         String selector = kind == EndpointKind.QUEUE ? request.selector() : "";
         return broker.redelivery()
@@ -130,7 +131,9 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
         }
     }
 
-    /** A live subscriber has no endpoint. */
+    /**
+     * Rejects live options on a queue or a durable or shared subscription, because a live subscriber has no endpoint.
+     */
     private static void requirePlainTopic(ConsumerRequest request, LiveWish wish) {
         if (request.kind() != Kind.TOPIC) {
             String actual = request.kind() == Kind.QUEUE ? "a queue" : "a durable or shared subscription";

@@ -4,11 +4,11 @@ import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.ra.jms.options.DestinationOptions;
 
 /**
- * What a Jakarta Messaging or AMQP consumer asks for.
+ * The parameters of a new Jakarta Messaging or AMQP consumer.
  *
  * @param subscription the {@link SubscriptionEndpoint} name of a durable or shared subscription; otherwise empty
  * @param selector empty for all messages
- * @param standard whether a new endpoint gets the Jakarta Messaging defaults
+ * @param jmsDefaults whether a new endpoint gets the Jakarta Messaging defaults
  * @param clientSession see {@link io.reprise.broker.model.delivery.BindRequest#clientSession}
  */
 public record ConsumerRequest(
@@ -19,7 +19,7 @@ public record ConsumerRequest(
         String clientName,
         boolean standard,
         String clientSession) {
-    /** For a remote consumer, whose connection the engine knows. */
+    /** Creates the request of a remote consumer, whose connection is known to the engine. */
     public ConsumerRequest(
             Kind kind,
             DestinationOptions destination,

@@ -36,7 +36,9 @@ public final class DeclaredQueues {
         this(vpn, endpoints, null);
     }
 
-    /** @param recent spares sends the lookup; null to look up every time */
+    /**
+     * @param recent caches lookups for sends; null to look up the queue every time
+     */
     DeclaredQueues(VpnSpi vpn, EndpointAdministration endpoints, @Nullable RecentQueues recent) {
         this.recent = recent;
         this.vpn = vpn;
@@ -44,8 +46,8 @@ public final class DeclaredQueues {
     }
 
     /**
-     * Returns the queue that a name refers to, and creates it if it is declared. An existing queue of exactly that name always wins.
-     * An unknown name is returned unchanged.
+     * Returns the queue that a name refers to, and creates it if it is declared. An existing queue of exactly that name
+     * always takes precedence. An unknown name is returned unchanged.
      *
      * @param declared whether the name comes from another provider's destination object
      */
@@ -75,7 +77,7 @@ public final class DeclaredQueues {
     }
 
     /**
-     * Provides a destination if it is a permanent queue; returns any other unchanged.
+     * Resolves a permanent queue and creates it if it is declared. Returns any other destination unchanged.
      *
      * @param sending whether the client needs the right to publish to a queue in order to create it
      */

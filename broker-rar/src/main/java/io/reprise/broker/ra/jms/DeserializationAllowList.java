@@ -5,14 +5,15 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Which classes an object message may bring to life: names of classes, or of packages with all below them. Primitives, strings, boxes
- * and arrays of what is allowed always are. The JVM's own filter ({@code jdk.serialFilter}) holds besides. Immutable.
+ * The classes that an ObjectMessage may deserialize, given as class names or as package names that include their
+ * subpackages. Primitives, strings, boxed types and arrays of allowed types are always allowed. The JVM's filter
+ * ({@code jdk.serialFilter}) also applies. Immutable.
  *
- * @param everything whether there is no restriction
- * @param prefixes names of classes and packages; without effect if everything is allowed
+ * @param everything whether all classes are allowed
+ * @param prefixes class and package names; ignored if all classes are allowed
  */
 public record DeserializationAllowList(boolean everything, List<String> prefixes) {
-    /** No restriction beyond the JVM's: who may send decides. */
+    /** Allows every class that the JVM's filter allows, so all senders must be trusted. */
     public static final DeserializationAllowList EVERYTHING = new DeserializationAllowList(true, List.of());
 
     private static final List<String> ALWAYS = List.of(
@@ -32,7 +33,10 @@ public record DeserializationAllowList(boolean everything, List<String> prefixes
         prefixes = List.copyOf(prefixes);
     }
 
-    /** Reads names separated by commas; a lone {@code *} is everything, nothing at all allows only what always is. */
+    /**
+     * Parses comma-separated names. A single {@code *} allows all classes, and empty text allows only the built-in
+     * types.
+     */
     public static DeserializationAllowList parse(String text) {
         if (text.strip().equals("*")) {
             return EVERYTHING;
@@ -44,7 +48,7 @@ public record DeserializationAllowList(boolean everything, List<String> prefixes
         return new DeserializationAllowList(false, names);
     }
 
-    /** Whether objects of this class may be made. */
+    /** Returns whether the class may be deserialized. */
     public boolean allows(Class<?> type) {
         Class<?> element = type;
         while (element.isArray()) {

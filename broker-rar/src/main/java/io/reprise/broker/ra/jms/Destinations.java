@@ -8,14 +8,18 @@ import io.reprise.broker.ra.jms.options.DestinationOptions;
 import org.apache.qpid.jms.JmsDestination;
 import org.apache.qpid.jms.JmsTemporaryDestination;
 
-/** Destinations and the topics they stand for: a queue is its network topic [spec 1.2]. */
+/**
+ * Converts between Jakarta Messaging destinations and topics. A queue is addressed through the reserved topic {@code
+ * #P2P/QUE/<name>}.
+ */
 public final class Destinations {
     private Destinations() {}
 
     /**
-     * The topic to publish to.
+     * Returns the topic to publish to.
      *
-     * @throws io.reprise.broker.model.error.BrokerException INVALID_TOPIC; INVALID_PARAMETER if it has options, which are a consumer's
+     * @throws io.reprise.broker.model.error.BrokerException INVALID_TOPIC if the name is invalid; INVALID_PARAMETER if
+     *     the destination has options, which only consumers may use
      */
     public static TopicName topicOf(JmsDestination destination) {
         DestinationOptions.refuse(destination, ErrorCode.INVALID_PARAMETER, "sending to");
@@ -24,12 +28,15 @@ public final class Destinations {
                 : TopicName.of(destination.getAddress());
     }
 
-    /** Whether options follow the name of a queue or a topic. */
+    /** Returns whether the address of a queue or topic has options after the name. */
     public static boolean haveOptions(boolean queue, String address) {
         return DestinationOptions.mark(queue, address) >= 0;
     }
 
-    /** The queue that a network topic addresses, else the topic; of temporary ones those that are equal to their owner's. */
+    /**
+     * Returns the queue that a reserved queue topic addresses, or otherwise the topic. A temporary destination is equal
+     * to the instance that its owner created.
+     */
     public static JmsDestination of(TopicName topic) {
         if (topic.isQueueTopic()) {
             String queue = topic.queueName();
@@ -40,7 +47,7 @@ public final class Destinations {
                 : new RepriseTopic(topic.text());
     }
 
-    /** Whether a destination stands for one that is declared in the application server. */
+    /** Returns whether a destination represents one that is declared in the application server. */
     public static boolean isDeclared(Object destination) {
         if (destination instanceof RepriseQueue queue) {
             return queue.isDeclared();
@@ -51,8 +58,9 @@ public final class Destinations {
     }
 
     /**
-     * The same destination as one of ours, so that a message's destinations are equal to those it was sent with. The library's plain
-     * queue and topic classes result only from converting another provider's objects.
+     * Converts a destination to the equivalent Reprise class, so that a received message's destinations equal those it
+     * was sent with. The library's plain queue and topic classes result only from converting another provider's
+     * objects.
      */
     static JmsDestination ours(JmsDestination destination) {
         if (destination instanceof RepriseQueue

@@ -18,8 +18,9 @@ import org.apache.qpid.jms.provider.ProviderSynchronization;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A provider that does everything on the calling thread: every request is complete when its call returns. So nothing of the client
- * library ever waits, and interrupts don't break off what must be durable. There is no connection to lose.
+ * A Qpid JMS provider that completes every request on the calling thread before the call returns. The client library
+ * therefore never waits, and an interrupt cannot abort a durable operation. There is no network connection that could
+ * fail.
  */
 abstract class ImmediateProvider implements Provider {
     private final URI uri;
@@ -31,7 +32,10 @@ abstract class ImmediateProvider implements Provider {
         this.messageFactory = messageFactory;
     }
 
-    /** Does it now and completes the request, as failed with the Jakarta Messaging exception if it throws. */
+    /**
+     * Runs the step and completes the request. If the step throws, the request fails with the matching Jakarta
+     * Messaging exception.
+     */
     static void run(AsyncResult request, Step step) {
         try {
             step.run();
@@ -48,12 +52,12 @@ abstract class ImmediateProvider implements Provider {
         request.onSuccess();
     }
 
-    /** The library throws the cause of a provider's exception to the application if that is a JMSException. */
+    /** Wraps an exception for the library, which unwraps a JMSException cause and throws it to the application. */
     static ProviderException failure(JMSException e) {
         return new ProviderException(e.getMessage(), e);
     }
 
-    /** Something to do for a request. */
+    /** The work of one request. */
     interface Step {
         void run() throws JMSException;
     }

@@ -40,7 +40,10 @@ import org.apache.qpid.jms.provider.AsyncResult;
 import org.apache.qpid.jms.provider.ProviderConstants.ACK_TYPE;
 import org.jspecify.annotations.Nullable;
 
-/** What the client library does its work through: one connection's sessions over the seam, in the broker's own JVM. Thread-safe. */
+/**
+ * The Qpid JMS provider of one connection. It implements the client library's requests by calling the broker's SPI in
+ * the same JVM. Thread-safe.
+ */
 final class InVmProvider extends ImmediateProvider implements ListenerDelivery.Failures {
     private final VpnSpi vpn;
     private final ConsumerBinding binding;
@@ -53,9 +56,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
     private final AtomicLong asyncSendIds = new AtomicLong();
 
     /**
-     * A provider for one connection.
-     *
-     * @param executor runs wake-ups of listeners, and outcomes of sends and acknowledgements not waited for
+     * @param executor runs listener wake-ups and the completions of asynchronous sends and acknowledgements
      */
     InVmProvider(
             VpnSpi vpn,
@@ -112,7 +113,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
         });
     }
 
-    /** Prepares for a session that the library is about to create. */
+    /** Registers a session that the library is about to create. */
     void addSession(JmsSessionId id, AcknowledgeMode mode, BranchSeat seat) throws JMSException {
         try {
             SessionWork work = new SessionWork(vpn.named(connection.getClientId()), seat, mode, executor);
@@ -124,7 +125,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
 
     private void addConsumer(JmsConsumerInfo info) throws JMSException {
         if (info.isConnectionConsumer()) {
-            // An optional facility. The type is the one that JMS 3.1 §9.2 requires of a QueueConnection.
+            // Connection consumers are optional. JMS 3.1 §9.2 requires this exception type of a QueueConnection.
             throw new jakarta.jms.IllegalStateException(
                     "Cannot create a connection consumer; use a message listener or a message-driven bean",
                     ErrorCode.NOT_SUPPORTED.slug());
@@ -139,7 +140,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
         }
     }
 
-    /** The library begins another transaction if the next one isn't marked. */
+    /** Marks the transaction as begun. Without the mark, the library would begin another one. */
     private static void markBegun(@Nullable JmsTransactionInfo info) {
         if (info != null) {
             info.getId().setProviderHint(Boolean.TRUE);
@@ -186,7 +187,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
         if (!envelope.isCompletionRequired()) {
             run(request, () -> {
                 work.send(message(envelope));
-                envelope.getMessage().onSendComplete(); // the application may change it again
+                envelope.getMessage().onSendComplete(); // Makes the message writable again.
             });
             return;
         }
@@ -202,7 +203,9 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
         }
     }
 
-    /** The library must have noted the send as pending before its completion comes. */
+    /**
+     * Completes the request first, because the library must record the send as pending before its completion arrives.
+     */
     private void sendWithCompletion(JmsOutboundMessageDispatch envelope, SessionWork work, AsyncResult request) {
         if (!isSuccess(envelope)) {
             run(request, () -> message(envelope));

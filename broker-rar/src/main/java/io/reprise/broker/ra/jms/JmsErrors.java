@@ -13,8 +13,8 @@ import jakarta.jms.TransactionRolledBackException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The catalogue's errors as Jakarta Messaging's exceptions. The error code of each is the catalogue's slug, its message the whole
- * reason, its cause the broker's exception.
+ * Converts broker errors to Jakarta Messaging exceptions. The error code of the result is the {@link ErrorCode}'s slug,
+ * its message is the full reason, and its cause is the broker's exception.
  */
 public final class JmsErrors {
     private JmsErrors() {}
@@ -23,14 +23,17 @@ public final class JmsErrors {
         return of(e.code(), e.getMessage(), e);
     }
 
-    /** Of a unit that was not stored: a refusal, or that nobody knows. */
+    /** Returns the exception for a work unit that was rejected or whose outcome is unknown. */
     static JMSException of(CommitOutcome outcome) {
         return outcome instanceof CommitOutcome.Rejected rejected
                 ? of(rejected.code(), rejected.text(), null)
                 : unknown(outcome);
     }
 
-    /** Of a session's transaction that was not stored, hence rolled back, or of which nobody knows [JMS 3.1 §6.2.7]. */
+    /**
+     * Returns the exception for a local transaction that was rejected, and so rolled back, or whose outcome is unknown
+     * [JMS 3.1 §6.2.7].
+     */
     static JMSException ofCommit(CommitOutcome outcome) {
         if (outcome instanceof CommitOutcome.Rejected rejected) {
             return new TransactionRolledBackException(
@@ -39,7 +42,7 @@ public final class JmsErrors {
         return unknown(outcome);
     }
 
-    /** Refuses by name what this version does not do. */
+    /** Returns the exception for an unsupported feature. */
     static JMSException notSupported(String what) {
         return of(ErrorCode.NOT_SUPPORTED, what + ": not supported by this version", null);
     }

@@ -5,8 +5,9 @@ import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a send or a commit was stored is not known: the publish timeout passed, or the database was lost at the wrong moment [spec
- * 1.5]. To be sent again with its publisher sequence, which makes the repetition harmless.
+ * Thrown when it is unknown whether a send or a commit was stored, because the publish timeout passed or the database
+ * connection failed during the write. Send the message again with the same publisher sequence number, so that the
+ * broker discards it if it is a duplicate. See docs/guarantees.md.
  */
 public final class OutcomeUnknownException extends JMSException {
     @Serial

@@ -12,15 +12,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Repeats a step on a cluster's workers until the VPN has an owner that accepts it. Thread-safe. */
+/** Retries a step on the cluster's worker threads until the VPN has an owner that accepts it. Thread-safe. */
 record OwnerRetry(BrokerSpi broker, String vpnName) {
     private static final long INTERVAL_MILLIS = 50;
 
     /**
-     * Starts without blocking.
+     * Starts the attempts without blocking.
      *
-     * @param wanted asked before each attempt
-     * @param failed gets a failure that a new owner would not cure, or the end of the VPN or of this broker
+     * @param stillNeeded checked before each attempt
+     * @param onFailure receives a failure that a new owner would not fix, including the deletion of the VPN and the
+     *     shutdown of this broker
      */
     void start(BooleanSupplier wanted, Runnable step, Consumer<BrokerException> failed) {
         Executor workers = broker.coordination().orElseThrow().workers();

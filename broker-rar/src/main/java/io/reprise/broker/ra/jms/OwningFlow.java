@@ -4,7 +4,10 @@ import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.FlowDecorator;
 
-/** The flow of a non-durable consumer: its endpoint goes with it, and what is not acknowledged by then. Thread-safe. */
+/**
+ * The flow of a non-durable consumer. Closing it deletes its temporary endpoint and all unacknowledged messages.
+ * Thread-safe.
+ */
 final class OwningFlow extends FlowDecorator {
     private final TemporaryEndpoint endpoint;
 

@@ -18,15 +18,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flow of one Jakarta Messaging consumer in a cluster, and its only session. When the VPN's owner changes, it binds again, and has no
- * messages meanwhile. Thread-safe; its monitor is never held while the engine is called.
+ * The flow and the single delivery session of one Jakarta Messaging consumer in a cluster. When the VPN's owner
+ * changes, it binds to the new owner, and delivers no messages until then. Thread-safe; its monitor is never held while
+ * the engine is called.
  */
 final class RebindingFlow implements ConsumerFlow {
     private final Supplier<ConsumerFlow> binder;
     private final OwnerRetry retry;
     private volatile Binding current;
 
-    /** A stopping owner still accepts the settlements of its deliveries, and any other must reject them. */
+    /**
+     * The binding before the current one. A stopping owner still accepts the settlements of its own deliveries, which
+     * any other owner must reject.
+     */
     private volatile @Nullable Binding previous;
 
     private volatile Optional<FlowEnd> end = Optional.empty();

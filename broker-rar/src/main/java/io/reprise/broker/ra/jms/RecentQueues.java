@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Remembers for up to a second which queue a destination means, because in a cluster the lookup is a round trip. Thread-safe. */
+/**
+ * Caches the queue name that a destination resolves to for up to a second, because in a cluster the lookup is a network
+ * round trip. Thread-safe.
+ */
 final class RecentQueues {
     private final InstantSource clock;
     private final Map<Key, String> names = new ConcurrentHashMap<>();

@@ -14,8 +14,9 @@ import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at a queue without changing it [JMS 3.1 §8.9]: each enumeration begins with the queue's first message, and reads a message
- * when it is asked for. The library's own browser consumes without acknowledging, which would take messages from others. One thread.
+ * Browses a queue without changing it [JMS 3.1 §8.9]. Each enumeration starts at the queue's first message and reads
+ * messages on demand. The library's own browser is not used, because it consumes without acknowledging and would keep
+ * messages from other consumers. Not thread-safe.
  */
 final class RepriseBrowser implements QueueBrowser {
     private final RepriseSession session;

@@ -32,8 +32,9 @@ import org.apache.qpid.jms.policy.JmsDefaultPrefetchPolicy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to a VPN in this JVM. It runs one thread of the client library's own, for its exception listener; that one has the
- * loader of this class as context, so that a pooled connection doesn't hold an application's.
+ * A connection to a VPN in this JVM. The client library runs one thread per connection, for the exception listener.
+ * That thread's context class loader is this class's loader, so that a pooled connection does not retain an
+ * application's.
  */
 public sealed class RepriseConnection extends JmsConnection permits RepriseXaConnection {
     private final JmsConnectionInfo info;
@@ -58,10 +59,10 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
     }
 
     /**
-     * Opens a connection whose client id, if it has one, may be that of others too: a managed one.
+     * Opens a managed connection, which may share its client id with other connections.
      *
-     * @param executor runs wake-ups of listeners and outcomes that are not waited for; never called while it closes
-     * @throws JMSException if the client id can't be one
+     * @param executor runs listener wake-ups and asynchronous completions; never called while the connection closes
+     * @throws JMSException if the client id is invalid
      */
     public static RepriseConnection open(
             BrokerSpi broker, Caller caller, ConnectionSettings settings, Executor executor) throws JMSException {
@@ -98,7 +99,10 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
         return info;
     }
 
-    /** Only by this message does the library take a provider's message factory without a line in the log for each connection. */
+    /**
+     * Makes the library use the provider's message factory. The recovery callback is the only way to do this that does
+     * not log a line for each connection.
+     */
     private void adoptMessageFactory() throws JMSException {
         try {
             onConnectionRecovered(provider);
@@ -109,7 +113,7 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
         }
     }
 
-    /** The hook for who decides transactions of this connection. */
+    /** Returns the hook through which an external transaction manager enlists this connection. */
     public ConnectionBranch branch() {
         return provider.branch();
     }
@@ -157,7 +161,7 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
     /**
      * Creates a session.
      *
-     * @param owner the temporary destinations of the connection as the application sees it; the caller deletes them
+     * @param owner the temporary destinations of the application's connection handle; the caller deletes them
      */
     public JmsSession createSession(int sessionMode, Domain domain, TemporaryDestinations owner) throws JMSException {
         JmsSessionId id = openSession(sessionMode, provider.branch());
@@ -221,7 +225,10 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
         }
     }
 
-    /** The session checks ownership by name, so that the owner can also consume from a copy such as JMSReplyTo. */
+    /**
+     * Does nothing. The session checks ownership by name, so that the owner can also consume from a copy such as
+     * JMSReplyTo.
+     */
     @Override
     protected void checkConsumeFromTemporaryDestination(JmsTemporaryDestination destination) {}
 
@@ -255,8 +262,9 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
     }
 
     /**
-     * From here on the client id stands. The library does this inside the first use of a connection, by a method it keeps to itself;
-     * of those it doesn't, only setting the client id has no other effect, and it refuses one that is set.
+     * Marks the connection as established, after which the client id cannot change. The library does this in a private
+     * method when a connection is first used. {@code setClientID} is the only accessible method that triggers it
+     * without other effects, and it rejects an explicit id, so that flag is cleared during the call.
      */
     private synchronized void establish() throws JMSException {
         checkClosedOrFailed();

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import org.apache.qpid.jms.exceptions.JmsExceptionSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Connections to one VPN of a broker in this JVM, without a container. Thread-safe. */
+/** Creates connections to one VPN of a broker in this JVM, without a container. Thread-safe. */
 public final class RepriseConnectionFactory extends FactoryOverloads {
     private final Supplier<? extends BrokerSpi> broker;
     private final String vpnName;
@@ -29,11 +29,11 @@ public final class RepriseConnectionFactory extends FactoryOverloads {
     private final Executor executor;
 
     /**
-     * A factory.
+     * Creates a factory.
      *
-     * @param broker asked anew for each connection
-     * @param executor runs wake-ups of listeners, and outcomes of sends and acknowledgements not waited for: short tasks that don't
-     *     block; must be running as long as connections are open
+     * @param broker called for each new connection
+     * @param executor runs listener wake-ups and the completions of asynchronous sends and acknowledgements, which are
+     *     short, non-blocking tasks; it must keep running while connections are open
      */
     public RepriseConnectionFactory(
             Supplier<? extends BrokerSpi> broker, String vpnName, ConnectionSettings settings, Executor executor) {

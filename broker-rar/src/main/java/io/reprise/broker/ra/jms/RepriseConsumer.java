@@ -12,8 +12,8 @@ import org.apache.qpid.jms.JmsMessageConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer whose receive calls wait while the connection is stopped; see {@link StartGate}. The kinds of subscription are
- * subclasses because the library's constructor asks for the kind before any field of ours is set.
+ * A consumer whose receive calls wait while the connection is stopped; see {@link StartGate}. Each kind of subscription
+ * is a subclass, because the library's constructor queries the kind before this class's fields are set.
  */
 class RepriseConsumer extends JmsMessageConsumer implements QueueReceiver, TopicSubscriber {
     private final StartGate.Receiver receiver;

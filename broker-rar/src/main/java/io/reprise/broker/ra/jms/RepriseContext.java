@@ -34,7 +34,7 @@ class RepriseContext extends SessionContext {
         return connection;
     }
 
-    /** Created late, because the client id can be set only before the first session. */
+    /** Creates the session on first use, because the client id can be set only before the first session exists. */
     @Override
     protected synchronized JmsSession session() throws JMSException {
         requireOpen();
@@ -59,7 +59,7 @@ class RepriseContext extends SessionContext {
         return sessionMode;
     }
 
-    /** The session refuses a call from its own listener; the context then stays open. */
+    /** Closes the context. If called from the context's own listener, the session throws and the context stays open. */
     @Override
     public void close() {
         JmsSession opened = session;

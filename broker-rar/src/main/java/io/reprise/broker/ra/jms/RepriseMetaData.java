@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 
-/** What a connection says of the broker [JMS 3.1 §6.1.6]. */
+/** The provider and API versions that a connection reports [JMS 3.1 §6.1.6]. */
 public final class RepriseMetaData implements ConnectionMetaData {
     public static final RepriseMetaData INSTANCE = new RepriseMetaData();
 

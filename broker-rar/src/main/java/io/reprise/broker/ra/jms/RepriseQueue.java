@@ -5,8 +5,9 @@ import org.apache.qpid.jms.JmsQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue by its name; whether it exists is for the broker to say when it is used. Also the adapter's administered object: a JavaBean
- * with the property {@code name}, set once before use. Equal if the names are; serializable; any thread once it is set.
+ * A queue, identified by its name. The broker checks that it exists only when it is used. This is also the adapter's
+ * administered object: a JavaBean whose {@code name} property is set once before use. Two queues are equal if their
+ * names are. Serializable, and thread-safe once the name is set.
  */
 public class RepriseQueue extends JmsQueue {
     @Serial
@@ -14,7 +15,7 @@ public class RepriseQueue extends JmsQueue {
 
     private transient boolean declared;
 
-    /** For JavaBean tools, deserialization and JNDI: {@link #setName} must follow. */
+    /** For JavaBean tools, deserialization and JNDI. {@link #setName} must be called before use. */
     public RepriseQueue() {}
 
     public RepriseQueue(String name) {
@@ -45,7 +46,7 @@ public class RepriseQueue extends JmsQueue {
         return other instanceof RepriseQueue that && String.valueOf(getName()).equals(String.valueOf(that.getName()));
     }
 
-    /** Not the parent's, which remembers the hash of the name it had first. */
+    /** Overrides the superclass, which caches the hash of the first name. */
     @Override
     public int hashCode() {
         return String.valueOf(getName()).hashCode();

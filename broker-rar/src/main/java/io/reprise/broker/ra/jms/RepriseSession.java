@@ -124,7 +124,7 @@ class RepriseSession extends SendingSession {
         return new RepriseBrowser(this, ours, wanted);
     }
 
-    /** Starts to browse; fails if the queue is missing or has options, or the selector is invalid. */
+    /** Starts browsing. Fails if the queue is missing or has options, or if the selector is invalid. */
     Browse browse(RepriseQueue queue, @Nullable String selector) throws JMSException {
         try {
             DestinationOptions.refuse(queue, ErrorCode.REPLAY_BROWSER, "browsing");

@@ -20,7 +20,10 @@ public final class RepriseTemporaryTopic extends JmsTemporaryTopic {
         this.owner = owner;
     }
 
-    /** A topic has no endpoint that the broker could miss, so the sender checks. */
+    /**
+     * Throws if the topic was deleted. The sender must check this, because a topic has no endpoint whose absence the
+     * broker would detect.
+     */
     void requireExisting() throws JMSException {
         if (owner != null) {
             owner.requireOwn(this);

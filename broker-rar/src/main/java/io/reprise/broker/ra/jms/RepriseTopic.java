@@ -5,8 +5,9 @@ import org.apache.qpid.jms.JmsTopic;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A topic by its name, or a topic filter where it is subscribed to [spec 1.3]. Also the adapter's administered object: a JavaBean with
- * the property {@code name}, set once before use. Equal if the names are; serializable; any thread once it is set.
+ * A topic, identified by its name. In a subscription the name may be a topic filter. This is also the adapter's
+ * administered object: a JavaBean whose {@code name} property is set once before use. Two topics are equal if their
+ * names are. Serializable, and thread-safe once the name is set.
  */
 public class RepriseTopic extends JmsTopic {
     @Serial
@@ -14,7 +15,7 @@ public class RepriseTopic extends JmsTopic {
 
     private transient boolean declared;
 
-    /** For JavaBean tools, deserialization and JNDI: {@link #setName} must follow. */
+    /** For JavaBean tools, deserialization and JNDI. {@link #setName} must be called before use. */
     public RepriseTopic() {}
 
     public RepriseTopic(String name) {
@@ -45,7 +46,7 @@ public class RepriseTopic extends JmsTopic {
         return other instanceof RepriseTopic that && String.valueOf(getName()).equals(String.valueOf(that.getName()));
     }
 
-    /** Not the parent's, which remembers the hash of the name it had first. */
+    /** Overrides the superclass, which caches the hash of the first name. */
     @Override
     public int hashCode() {
         return String.valueOf(getName()).hashCode() + 1;

@@ -11,8 +11,8 @@ import javax.transaction.xa.XAResource;
 import org.apache.qpid.jms.meta.JmsSessionId;
 
 /**
- * A session whose transactions are decided through its XAResource [JMS 3.1 §11.2]. Outside a transaction branch it sends and
- * acknowledges each message at once.
+ * A session whose transactions are controlled through its XAResource [JMS 3.1 §11.2]. Outside a transaction branch it
+ * sends and acknowledges each message immediately.
  */
 final class RepriseXaSession extends RepriseSession implements XAQueueSession, XATopicSession {
     private final XAResource resource;

@@ -67,7 +67,10 @@ abstract class SendingSession extends JmsSession {
                         tracked));
     }
 
-    /** The responder receives only the name of the reply queue, and may answer before the requester consumes from it. */
+    /**
+     * Creates a declared reply queue now. The responder receives only its name, and may reply before the requester
+     * consumes from it.
+     */
     private void provideReplyQueue(@Nullable Message message) throws JMSException {
         Destination replyTo = message == null ? null : message.getJMSReplyTo();
         if (replyTo != null && Destinations.isDeclared(replyTo)) {

@@ -30,7 +30,10 @@ import org.apache.qpid.jms.JmsSession;
 import org.apache.qpid.jms.exceptions.JmsExceptionSupport;
 import org.jspecify.annotations.Nullable;
 
-/** The simplified API over a connection and one session. Subclasses decide when the two are opened and closed. One thread at a time. */
+/**
+ * Implements the simplified API ({@link JMSContext}) on a connection and one session. Subclasses decide when these are
+ * opened and closed. Not thread-safe.
+ */
 public abstract class SessionContext implements JMSContext {
     private @Nullable JmsMessageProducer sharedProducer;
     private boolean autoStart = true;
@@ -40,7 +43,7 @@ public abstract class SessionContext implements JMSContext {
         T run() throws JMSException;
     }
 
-    /** A call of the classic API that has none. */
+    /** A call of the classic API that has no result. */
     protected interface Action {
         void run() throws JMSException;
     }

@@ -6,9 +6,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a durable subscription lives: in a topic endpoint named after the client id and the subscription's name, {@code
- * <client id>.<name>}, dots and backslashes within either escaped by a backslash so that no two subscriptions share one; a
- * subscription without client id has its name alone. Clients and beans find the same subscription by it.
+ * Derives the name of the topic endpoint that stores a durable subscription: {@code <client id>.<name>}, or only the
+ * name if there is no client id. Dots and backslashes in either part are escaped with a backslash, so that different
+ * subscriptions get different names. Clients and message-driven beans use the same mapping.
  */
 public final class SubscriptionEndpoint {
     private static final int MAX_CHARACTERS = 200;
@@ -17,9 +17,10 @@ public final class SubscriptionEndpoint {
     private SubscriptionEndpoint() {}
 
     /**
-     * The endpoint's name.
+     * Returns the endpoint's name.
      *
-     * @throws io.reprise.broker.model.error.BrokerException INVALID_PARAMETER if it makes no endpoint name
+     * @throws io.reprise.broker.model.error.BrokerException INVALID_PARAMETER if the result is not a valid endpoint
+     *     name
      */
     public static String nameOf(@Nullable String clientId, String subscriptionName) {
         String name = clientId == null || clientId.isEmpty()

@@ -18,9 +18,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.qpid.jms.JmsDestination;
 
 /**
- * The temporary queues and topics of one connection, as the application sees it [JMS 3.1 §6.2.2]. In a container that connection may
- * use several pooled connections during its life. A queue is a temporary endpoint; a topic is a name that the engine registers. Holds no reference to
- * a connection, session or consumer, so a {@link LeakDetector} can release it. Thread-safe.
+ * The temporary queues and topics of one connection, as the application sees it [JMS 3.1 §6.2.2]. In a container that
+ * connection may use several pooled connections during its life. A queue is a temporary endpoint, and a topic is a name
+ * that the engine registers. This class holds no reference to a connection, session or consumer, so that a {@link
+ * LeakDetector} can release it. Thread-safe.
  */
 public final class TemporaryDestinations {
     private final Map<String, Owned> byName = new ConcurrentHashMap<>();
@@ -45,7 +46,7 @@ public final class TemporaryDestinations {
         }
     }
 
-    /** Refuses a temporary destination that was deleted or belongs to another connection. */
+    /** Throws if a temporary destination was deleted or belongs to another connection. */
     void requireOwn(JmsDestination destination) throws InvalidDestinationException {
         String name = nameOf(destination);
         boolean temporary = destination.isTemporary()
@@ -57,7 +58,7 @@ public final class TemporaryDestinations {
         }
     }
 
-    /** Adds to the number of consumers of the destination, if it is one of these. */
+    /** Adjusts the consumer count of the destination, if it is one of this connection's temporary destinations. */
     void countConsumers(JmsDestination destination, int change) {
         Owned owned = byName.get(nameOf(destination));
         if (owned != null) {
@@ -79,7 +80,7 @@ public final class TemporaryDestinations {
         return byName.isEmpty();
     }
 
-    /** Deletes all of them with their messages. Blocks for the database and never throws. */
+    /** Deletes all temporary destinations and their messages. Blocks on the database and never throws. */
     public void deleteAll() {
         byName.keySet().forEach(this::remove);
     }

@@ -1,6 +1,6 @@
 /**
- * The Jakarta Messaging face: the client API of Qpid JMS over the seam, in one JVM with the broker (docs/adr/0002). Runs in a plain
- * JVM too: nothing here needs a container.
+ * The Jakarta Messaging API: the Qpid JMS client, connected to the broker's SPI in the same JVM (docs/adr/0002).
+ * Nothing here needs a container, so it also runs in a plain JVM.
  */
 @NullMarked
 package io.reprise.broker.ra.jms;

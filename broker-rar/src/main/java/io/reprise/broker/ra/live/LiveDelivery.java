@@ -8,7 +8,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import org.jspecify.annotations.Nullable;
 
-/** A message that comes to a live subscriber: neither acknowledged nor delivered again. Immutable. */
+/** A message delivered to a live subscriber. It is never acknowledged or redelivered. Immutable. */
 public final class LiveDelivery implements Delivery {
     private final long number;
     private final LiveEvent.Received received;
@@ -37,22 +37,22 @@ public final class LiveDelivery implements Delivery {
         return received.type();
     }
 
-    /** The message with its place on its subject. */
+    /** Returns the message with its position on its subject. */
     public LiveMessage live() {
         return received.message();
     }
 
-    /** How many direct messages were lost to this consumer since the message before [spec 1.5]. */
+    /** Returns the number of direct messages that this consumer lost since the previous message. */
     public long discardedBefore() {
         return discardedBefore;
     }
 
-    /** Whether a recovery that was over just before was complete; null if there was none. */
+    /** Returns whether the recovery that ended just before this message was complete, or null if there was none. */
     public @Nullable Boolean recovered() {
         return recovered;
     }
 
-    /** Negative, so that it names no delivery of an endpoint. */
+    /** Returns a negative token, which cannot collide with that of an endpoint's delivery. */
     @Override
     public long token() {
         return -number;
@@ -63,7 +63,9 @@ public final class LiveDelivery implements Delivery {
         return live().message();
     }
 
-    /** Its number in this stream: a live message has no id that anybody could ask for. */
+    /**
+     * Returns the message's sequence number in this stream. A live message has no id by which it could be looked up.
+     */
     @Override
     public long msgId() {
         return number;

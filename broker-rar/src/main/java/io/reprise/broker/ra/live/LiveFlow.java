@@ -25,9 +25,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A live subscriber as a flow: its sessions take from one stream, in turn, and what they take is neither acknowledged nor delivered
- * again [spec 3.4]. If the broker ends the stream of one that was too slow, it goes on by a recovery; if it can't, the flow has ended.
- * Thread-safe.
+ * Adapts a live subscription to the {@link Flow} interface. Its sessions take turns reading one stream, and the
+ * messages are never acknowledged or redelivered. If the broker ends the stream because the subscriber is too slow, the
+ * flow subscribes again and recovers the missed messages. If that fails, the flow ends. Thread-safe.
  */
 public final class LiveFlow implements ConsumerFlow {
     private final VpnSpi vpn;
@@ -35,17 +35,20 @@ public final class LiveFlow implements ConsumerFlow {
     private final Predicate<Message> selected;
     private final LivePlace place;
     private final PlaceKeeper keeper;
-    /** One thread polls at a time; guards what it works with. */
+    /** Lets one thread poll at a time, and guards the polling state below. */
     private final Object polling = new Object();
 
     private final ArrayDeque<LiveDelivery> returned = new ArrayDeque<>();
     private long number;
     private long discarded;
     private boolean fruitful;
-    /** What was taken is this flow's to present: if the stream ends meanwhile, the next one begins behind it. */
+    /**
+     * The message id up to which events were taken. This flow still presents those, so a new subscription starts after
+     * it.
+     */
     private OptionalLong takenThrough = OptionalLong.empty();
 
-    /** The outcome of a recovery that the next message is to tell. */
+    /** The result of a recovery, to be reported with the next message. */
     private @Nullable Boolean recovered;
 
     private volatile LiveSubscription subscription;
@@ -66,12 +69,12 @@ public final class LiveFlow implements ConsumerFlow {
     }
 
     /**
-     * Subscribes.
+     * Subscribes to a topic.
      *
-     * @param topic made by {@link TopicFilter#ofDirectSubscriber}
-     * @param selector which messages; empty for all
-     * @param place where it goes on, and is noted how far it has come
-     * @throws BrokerException if it can't be; then nothing has changed
+     * @param topic created by {@link TopicFilter#ofDirectSubscriber}
+     * @param selector the message selector; empty for all messages
+     * @param resumePosition the position to resume from, which advances as messages are presented
+     * @throws BrokerException if the subscription is rejected; nothing has changed in that case
      */
     public static LiveFlow open(
             VpnSpi vpn, TopicFilter topic, LiveWish wish, String selector, String clientName, LivePlace place) {
@@ -135,7 +138,7 @@ public final class LiveFlow implements ConsumerFlow {
         return closed || !endReason.isEmpty();
     }
 
-    /** The next message if one is there, taken and not presented. */
+    /** Takes the next message without presenting it. Returns null if none is available. */
     @Nullable
     LiveDelivery take() {
         synchronized (polling) {
@@ -178,7 +181,10 @@ public final class LiveFlow implements ConsumerFlow {
         return keeper.taken(covers);
     }
 
-    /** Nothing can be polled: whether to poll again, since the stream has ended and another begun. */
+    /**
+     * Subscribes again if the stream has ended, and returns whether to poll again. Ends the flow instead if the last
+     * subscription produced no events.
+     */
     private boolean goesOn() {
         if (!subscription.isEnded()) {
             return false;
@@ -212,7 +218,7 @@ public final class LiveFlow implements ConsumerFlow {
         keeper.done(delivery.step());
     }
 
-    /** It was not presented after all: the next who takes gets it, before those that came later. */
+    /** Puts back a delivery that was not presented. It is taken again before any later message. */
     void release(LiveDelivery delivery) {
         synchronized (polling) {
             ArrayDeque<LiveDelivery> later = new ArrayDeque<>();
@@ -225,12 +231,18 @@ public final class LiveFlow implements ConsumerFlow {
         ready();
     }
 
-    /** How often there was something new; to be read before a take whose failure is waited out. */
+    /**
+     * Returns the number of signals so far. Read it before {@link #take}, and pass it to {@link #await} if that returns
+     * null.
+     */
     synchronized long signals() {
         return signals;
     }
 
-    /** Waits until there is something new since then, the flow is over, or the time. Interrupts are kept. */
+    /**
+     * Waits until the signal count exceeds {@code since}, the flow ends or the timeout passes. Preserves the interrupt
+     * status.
+     */
     synchronized void await(long since, Duration atMost) {
         long deadlineNanos = System.nanoTime() + atMost.toNanos();
         try {
@@ -246,7 +258,7 @@ public final class LiveFlow implements ConsumerFlow {
         }
     }
 
-    /** Runs it once there is something new since then, or the flow is over. */
+    /** Runs the callback once the signal count exceeds {@code since} or the flow ends. */
     void whenSignalled(long since, Runnable wakeUp) {
         synchronized (this) {
             if (signals == since && endReason.isEmpty() && !closed) {

@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One session of a live subscriber. One thread at a time, but what is taken may be given back by any. */
+/** One delivery session of a live subscriber. Used by one thread at a time, but any thread may return a delivery. */
 final class LiveLine implements ConsumerSession {
     private final LiveFlow flow;
-    /** The flow's signals before the last take. */
+    /** The flow's signal count before the last take. */
     private long seen;
 
     /** Only the latest delivery can be presented or released by token; earlier ones count as consumed. */

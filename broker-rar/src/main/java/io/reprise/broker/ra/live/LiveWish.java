@@ -4,30 +4,36 @@ import io.reprise.broker.model.live.LiveStart;
 import java.time.Duration;
 
 /**
- * What a consumer or bean wants of a topic as a live subscriber [spec 3.4]. Immutable.
+ * The options with which a consumer or message-driven bean subscribes to a topic as a live subscriber. Immutable.
  *
- * @param start what comes first
- * @param conflation if above zero, at most the newest message of each subject in each such interval
+ * @param start selects the messages that are delivered before the live ones
+ * @param conflation if positive, only the newest message of each subject is delivered in each such interval
  */
 public record LiveWish(LiveStart start, Duration conflation) {
-    /** The names by which applications ask, as activation properties and as options of a destination. */
+    /** The option names, which are used both as activation properties and as destination options. */
     public static final String TOPIC_DELIVERY = "topicDelivery";
 
     public static final String SNAPSHOT = "snapshot";
     public static final String HISTORY = "history";
     public static final String CONFLATE = "conflate";
-    /** Of a destination only; both or none. */
+    /** Destination options only. The epoch and the sequence number must be given together. */
     public static final String EPOCH = "epoch";
 
     public static final String SEQ = "seq";
 
-    /** Live instead of from an endpoint. */
+    /** The {@code topicDelivery} value that selects a live subscription. */
     public static final String DIRECT = "direct";
 
-    /** From an endpoint, as it is without any of these. */
+    /**
+     * The {@code topicDelivery} value that selects delivery from an endpoint, which is the default if no live option is
+     * given.
+     */
     public static final String GUARANTEED = "guaranteed";
 
-    /** One that doesn't ask for a position: history if that is above zero, else the snapshot if it is wanted. */
+    /**
+     * Creates options without a start position. The subscription starts with the history if {@code history} is
+     * positive, and otherwise with the snapshot if that is requested.
+     */
     public static LiveWish of(int history, boolean snapshot, Duration conflation) {
         LiveStart otherwise = snapshot ? new LiveStart.Snapshot() : new LiveStart.Nothing();
         return new LiveWish(history > 0 ? new LiveStart.History(history) : otherwise, conflation);

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.OptionalLong;
 
 /**
- * Moves a subscriber's place forward: past what was presented, never past what was not, whatever the order in which several sessions
- * present. Thread-safe.
+ * Advances a subscriber's resume position as messages are presented. Several sessions may present out of order, so the
+ * position never passes a message that is not presented yet. Thread-safe.
  */
 final class PlaceKeeper {
     private final LivePlace place;
@@ -15,7 +15,7 @@ final class PlaceKeeper {
         this.place = place;
     }
 
-    /** One event of the stream, in its order. */
+    /** The progress of one event of the stream. */
     static final class Step {
         private final OptionalLong covers;
         private boolean done;
@@ -25,14 +25,14 @@ final class PlaceKeeper {
         }
     }
 
-    /** The next event was taken. */
+    /** Registers the next event taken from the stream. */
     synchronized Step taken(OptionalLong covers) {
         Step step = new Step(covers);
         steps.add(step);
         return step;
     }
 
-    /** It was presented, or there was nothing in it to present. */
+    /** Marks an event as presented, or as needing no presentation, and advances the position if possible. */
     synchronized void done(Step step) {
         step.done = true;
         for (Step first = steps.peek(); first != null && first.done; first = steps.peek()) {

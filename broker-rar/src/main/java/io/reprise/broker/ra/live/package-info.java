@@ -1,4 +1,7 @@
-/** Live subscribers in the server: consumers and beans on a topic without an endpoint [spec 3.4]. */
+/**
+ * Live subscribers inside the server: consumers and message-driven beans that subscribe to a topic without an endpoint.
+ * See docs/snapshots.md.
+ */
 @NullMarked
 package io.reprise.broker.ra.live;
 

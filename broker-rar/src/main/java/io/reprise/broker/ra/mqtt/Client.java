@@ -4,7 +4,7 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
 
-/** A connection that has logged in, as its session sees it. */
+/** An authenticated MQTT connection, as passed to its session. */
 record Client(ConnectRequest request, ClientIdentity identity, VpnSpi vpn, ClientSocket socket, Packets packets) {
     String id() {
         return request.clientId();

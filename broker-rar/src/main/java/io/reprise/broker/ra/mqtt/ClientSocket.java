@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Carries packets from a session's thread to the event loop in batches, and applies back-pressure in both directions. Methods are
- * thread-safe unless they name the event loop.
+ * Carries packets from a session's thread to the event loop in batches, and applies back-pressure in both directions.
+ * Methods are thread-safe unless marked "event loop only".
  */
 final class ClientSocket {
     private static final int MAX_QUEUED_BYTES = 256 * 1024;
     private static final int MAX_UNFINISHED_BYTES = 4 << 20;
 
-    /** How much a client may leave unread beyond the largest message that the engine stores. */
+    /** The most data that a client may leave unread. It exceeds the largest message that the engine stores. */
     private static final long MAX_UNREAD_BYTES = 32 << 20;
 
     private final WireConnection wire;
@@ -62,12 +62,15 @@ final class ClientSocket {
         return queuedBytes < MAX_QUEUED_BYTES && wire.isOpen() && wire.channel().isWritable();
     }
 
-    /** The account for packets and messages on their way to the client. {@link #send} takes over the charge of its packet. */
+    /**
+     * Returns the memory account for outgoing packets and messages. {@link #send} takes over the memory charge of its
+     * packet.
+     */
     MemoryAccount memory() {
         return wire.outbound();
     }
 
-    /** Whether the memory budget allows another message to be fetched. If not, the session is woken later. */
+    /** Returns whether the memory budget allows another message to be fetched. If not, the session is woken later. */
     boolean mayFetch() {
         return memory().hasRoom(wakeLater);
     }
@@ -78,7 +81,7 @@ final class ClientSocket {
         wire.execute(() -> closer.accept(cause));
     }
 
-    /** A packet was passed to the session. Event loop. */
+    /** Records that a packet was passed to the session. Event loop only. */
     void received(int packetBytes) {
         synchronized (this) {
             unfinished++;
@@ -87,7 +90,7 @@ final class ClientSocket {
         updateReading();
     }
 
-    /** The session has finished with a received packet. */
+    /** Records that the session has finished with a received packet. */
     synchronized void finished(int packetBytes) {
         unfinished--;
         unfinishedBytes -= packetBytes;
@@ -95,13 +98,13 @@ final class ClientSocket {
         schedule();
     }
 
-    /** Reads nothing more. Event loop. */
+    /** Stops reading. Event loop only. */
     void endInput() {
         inputEnded = true;
         updateReading();
     }
 
-    /** Whether a successful CONNACK was written. Event loop. */
+    /** Returns whether a successful CONNACK was written. Event loop only. */
     boolean isAccepted() {
         return accepted;
     }
@@ -110,7 +113,10 @@ final class ClientSocket {
         return unfinished >= wire.context().settings().maxUnconfirmed() || unfinishedBytes >= MAX_UNFINISHED_BYTES;
     }
 
-    /** Reading also pauses from CONNECT to CONNACK, so that the keep-alive time starts then. Event loop. */
+    /**
+     * Pauses or resumes reading. Reading also pauses from CONNECT to CONNACK, so that the keep-alive time starts at
+     * CONNACK. Event loop only.
+     */
     void updateReading() {
         wire.pauseReading(!accepted || inputEnded || isBehind());
     }
@@ -145,7 +151,10 @@ final class ClientSocket {
         }
     }
 
-    /** Returns whether the session may have been waiting for this. */
+    /**
+     * Subtracts written bytes from the queue size. Returns whether the queue was full, so that the session may be
+     * waiting.
+     */
     private synchronized boolean dequeued(long bytes) {
         boolean wasFull = queuedBytes >= MAX_QUEUED_BYTES;
         queuedBytes -= bytes;

@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a CONNECT asks of its session.
+ * The session parameters of a CONNECT packet.
  *
  * @param assignedId whether the broker chose the client id
  * @param expirySeconds as requested, before the broker's limit applies

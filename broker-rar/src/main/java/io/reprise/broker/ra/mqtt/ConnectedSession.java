@@ -161,7 +161,10 @@ final class ConnectedSession {
         return endReason != null;
     }
 
-    /** Returns the open deliveries, and stores what the next connection needs to resume them. */
+    /**
+     * Returns the unsettled deliveries to their queues, and stores the state that the next connection needs to resume
+     * them.
+     */
     void detach() {
         WorkUnit unit = new WorkUnit().change(header(context.nowMillis()));
         if (!keepsWill) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An unfinished QoS 1 or 2 delivery to the client. Used only on its session's executor. */
 final class Flight {
-    /** In the order in which they are passed. */
+    /** The states of the handshake, in order. */
     enum State {
         /** An earlier connection sent PUBLISH, and this one has not yet sent it again. */
         INTERRUPTED,
@@ -21,10 +21,10 @@ final class Flight {
     final MessageRef message;
     State state = State.PUBLISHED;
 
-    /** Orders retransmissions. */
+    /** The position in the send order, which retransmissions keep. */
     long sequence;
 
-    /** Whether it has a session record. */
+    /** Whether this delivery is stored in a session record. */
     boolean stored;
 
     Sources.@Nullable Taken delivery;

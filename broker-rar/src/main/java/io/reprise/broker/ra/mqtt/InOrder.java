@@ -6,7 +6,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** Runs actions in the order of their reservations, whatever the order in which their commits end. Single-threaded. */
+/**
+ * Runs actions in the order in which their slots were reserved, even if their commits complete out of order. Not
+ * thread-safe.
+ */
 final class InOrder {
     private final Deque<Slot> slots = new ArrayDeque<>(1);
 

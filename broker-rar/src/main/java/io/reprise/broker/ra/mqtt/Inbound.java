@@ -35,7 +35,7 @@ final class Inbound {
     /** The QoS 2 packet ids that the client has not released. */
     private final Map<Integer, Receipt> receipts = new HashMap<>();
 
-    /** What counts against Receive Maximum. */
+    /** The number of publishes that count towards Receive Maximum. */
     private int unconfirmed;
 
     private enum Receipt {
@@ -68,7 +68,11 @@ final class Inbound {
         return receipts.get(packetId) == Receipt.UNDECIDED;
     }
 
-    /** @param packet its payload is an array */
+    /**
+     * Handles a PUBLISH.
+     *
+     * @param packet a packet whose payload is a byte array
+     */
     void publish(MqttMessage packet, int packetBytes) {
         MqttPublishVariableHeader header = (MqttPublishVariableHeader) packet.variableHeader();
         int qos = packet.fixedHeader().qosLevel().value();
@@ -134,7 +138,8 @@ final class Inbound {
         }
         WorkUnit unit = WorkUnit.publishing(message);
         if (qos == 2 && context.isPersistent()) {
-            // One commit holds both, so a retransmission after a crash is recognised exactly if the message was stored.
+            // The message and its packet id are stored in one commit. After a crash, a retransmission is therefore
+            // recognised if and only if the message was stored.
             context.store().fenced(unit).change(context.store().set(SessionStore.INBOUND + header.packetId(), PRESENT));
         }
         return publisher.submit(unit);
@@ -171,7 +176,7 @@ final class Inbound {
         }
     }
 
-    /** The client may reuse the id after PUBCOMP, so its record must be gone by then. */
+    /** Handles a PUBREL. The client may reuse the id after PUBCOMP, so its record is deleted first. */
     void release(int id, int packetBytes) {
         Receipt receipt = receipts.remove(id);
         unconfirmed -= receipt == Receipt.STORED ? 1 : 0;
@@ -195,7 +200,10 @@ final class Inbound {
                 });
     }
 
-    /** Passes on the refusal, or null for success. An unknown outcome closes the connection, so that the client sends again. */
+    /**
+     * Calls back in publish order with the rejection, or with null on success. An unknown outcome closes the
+     * connection, so that the client sends again.
+     */
     private void whenSettled(PendingOutcome pending, int packetBytes, Consumer<@Nullable MqttException> then) {
         InOrder.Slot slot = replies.reserve();
         pending.whenSettled(

@@ -29,12 +29,18 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Converts between MQTT application messages and the broker's. The envelope holds only what the common fields cannot. */
+/**
+ * Converts between MQTT application messages and the broker's. The message's {@link Envelope} holds only the MQTT data
+ * that the protocol-neutral fields cannot.
+ */
 final class MessageMapping {
     private static final int MAX_FIELD_BYTES = 65_535;
     private static final long MAX_EXPIRY_SECONDS = 0xFFFF_FFFFL;
 
-    /** An expiry interval of 0 lasts until its second is over; a time to live of 0 would mean for ever. */
+    /**
+     * The time to live for an expiry interval of 0, which lasts for less than a second. A time to live of 0 would mean
+     * no expiry.
+     */
     private static final long MIN_TTL_MILLIS = 999;
 
     private MessageMapping() {}
@@ -67,7 +73,7 @@ final class MessageMapping {
                 .body(format == 1 ? BodyKind.TEXT : BodyKind.BYTES, payload);
     }
 
-    /** The first value of each name, except for names that Jakarta Messaging reserves [JMS 3.1 §3.5.1]. */
+    /** Returns the first value of each name, except for names that Jakarta Messaging reserves [JMS 3.1 §3.5.1]. */
     private static Map<String, Object> commonProperties(List<StringPair> pairs) {
         Map<String, Object> common = new LinkedHashMap<>();
         for (StringPair pair : pairs) {
@@ -98,7 +104,9 @@ final class MessageMapping {
         return ByteBufUtil.isText(Unpooled.wrappedBuffer(bytes), UTF_8);
     }
 
-    /** The properties of an outgoing PUBLISH. Values from other protocols that MQTT cannot carry are left out. */
+    /**
+     * Returns the properties of an outgoing PUBLISH. Values from other protocols that MQTT cannot carry are left out.
+     */
     static MqttProperties toProperties(Message message, long waitedMillis) {
         MqttProperties out = new MqttProperties();
         if (message.bodyKind() == BodyKind.TEXT && isUtf8(message.body())) {

@@ -17,7 +17,10 @@ record MessageRef(long id, int replay, String retainedTopic) {
                 taken.delivery().msgId(), taken.isOwn() ? taken.delivery().replay() : SHARED, "");
     }
 
-    /** Both terms only grow, so a later snapshot has a greater sum. */
+    /**
+     * Identifies a retained message by the sum of its publish time and sequence number. Both only grow, so a later
+     * snapshot has a greater sum.
+     */
     static MessageRef of(LiveMessage snapshot) {
         return new MessageRef(
                 snapshot.publishedMillis() + snapshot.position().seq(),
@@ -29,7 +32,7 @@ record MessageRef(long id, int replay, String retainedTopic) {
         return !retainedTopic.isEmpty();
     }
 
-    /** A shared message returns to its group instead. */
+    /** Returns false for a message of a shared subscription, which returns to its group when the connection ends. */
     boolean isResumable() {
         return replay != SHARED;
     }

@@ -28,7 +28,7 @@ final class MqttConnection extends SimpleChannelInboundHandler<MqttMessage> impl
     private final PacketFramer framer;
     private final ClientSocket socket;
 
-    /** What followed CONNECT before the login was complete. */
+    /** The events that followed CONNECT before the login was complete. */
     private final List<BiConsumer<Session, Client>> early = new ArrayList<>(0);
 
     private @Nullable Packets packets;
@@ -122,7 +122,7 @@ final class MqttConnection extends SimpleChannelInboundHandler<MqttMessage> impl
         }
     }
 
-    /** The packets before the invalid one are still answered. */
+    /** Closes the connection because of an invalid packet. The packets before it are still answered. */
     private void refuseInput(MqttException cause) {
         endInput();
         if (packets == null) {

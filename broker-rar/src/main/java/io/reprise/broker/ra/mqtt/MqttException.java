@@ -4,7 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 
-/** A refusal, with the reason code and text for the client. */
+/** An error with the reason code and text to send to the client. */
 final class MqttException extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private static final System.Logger LOG = SafeLogger.of(MqttException.class);

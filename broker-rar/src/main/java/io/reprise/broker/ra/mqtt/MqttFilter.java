@@ -77,7 +77,7 @@ record MqttFilter(String text, List<TopicFilter> filters, String prefix) {
         return text.startsWith(SHARE);
     }
 
-    /** The same filter, except that {@code a/#} does not match {@code a}. */
+    /** Returns the same filter, except that {@code a/#} does not match {@code a}. */
     MqttFilter withoutParent() {
         return new MqttFilter(text, filters.subList(0, 1), prefix);
     }

@@ -10,11 +10,17 @@ import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.OptionalLong;
 
-/** Publishes the will of a session without a connection, and ends the session. Works only from its records, so also after a restart. */
+/**
+ * Publishes the will of a disconnected session and expires the session. Uses only the stored records, so it also works
+ * after a restart.
+ */
 record OfflineSession(SessionStore store, SessionQueues queues) {
     private static final System.Logger LOG = SafeLogger.of(OfflineSession.class);
 
-    /** Does what is due. Returns when the next thing will be, in milliseconds of the epoch, or nothing if the session is gone. */
+    /**
+     * Reviews the session: publishes its will and expires it if these are due. Returns the next due time in epoch
+     * milliseconds, or empty if the session is gone.
+     */
     OptionalLong review(long nowMillis) {
         SessionHeader header = store.header().orElse(null);
         if (header == null

@@ -28,7 +28,7 @@ final class Outbound {
     private final Sources sources;
     private final Transmitter transmitter;
 
-    /** By filter, oldest first. */
+    /** The retained messages still to be sent, by filter, oldest subscription first. */
     private final Map<String, Retained> retained = new LinkedHashMap<>();
 
     /** Retained messages that an earlier connection left unacknowledged. */
@@ -56,7 +56,11 @@ final class Outbound {
         }
     }
 
-    /** @param afterTopic where an earlier connection stopped; empty for all */
+    /**
+     * Starts sending a subscription's retained messages.
+     *
+     * @param afterTopic the last topic that an earlier connection sent; empty to send all
+     */
     void sendRetained(Subscription subscription, LiveTap.Snapshots snapshots, String afterTopic) {
         if (!snapshots.isFinished()) {
             cancelRetained(subscription.filter().text());
@@ -183,7 +187,10 @@ final class Outbound {
         return true;
     }
 
-    /** One that was replaced meanwhile is given up: its successor follows. */
+    /**
+     * Resends an unacknowledged retained message. It is skipped if it has been replaced, because the new message will
+     * be delivered.
+     */
     private boolean resendRetained() {
         MessageRef ref = interrupted.poll();
         if (ref == null) {

@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A message as one client is to get it. */
+/** A message prepared for delivery to one client. */
 record OutgoingPublish(Message message, int qos, boolean retain, MqttProperties properties, int packetBytes) {
     /** The alias property, and one more byte in each of two length fields. */
     private static final int ALIAS_BYTES = 5;
 
-    /** The lower of the published QoS and the highest granted one [MQTT-3.8.4-8]. */
+    /** Returns the lower of the published QoS and the highest granted one [MQTT-3.8.4-8]. */
     static int qos(Message message, List<Subscription> matching) {
         int granted = 0;
         for (Subscription each : matching) {
@@ -35,7 +35,10 @@ record OutgoingPublish(Message message, int qos, boolean retain, MqttProperties 
         return message.retained() && matching.stream().anyMatch(Subscription::retainAsPublished);
     }
 
-    /** Returns null if MQTT cannot name the topic, or the packet is too large for the client [MQTT-3.1.2-25]. */
+    /**
+     * Returns null if the topic is not a valid MQTT topic name, or the packet is too large for the client
+     * [MQTT-3.1.2-25].
+     */
     static @Nullable OutgoingPublish of(
             Message message, int qos, boolean retain, List<Subscription> matching, long waitedMillis, Packets client) {
         int length = 2 + message.topic().utf8Length() + (qos > 0 ? 2 : 0) + message.body().length;
@@ -56,7 +59,10 @@ record OutgoingPublish(Message message, int qos, boolean retain, MqttProperties 
                 : null;
     }
 
-    /** Builds the packet, once. The first topics that a connection receives get its aliases. */
+    /**
+     * Builds the packet; call this only once. Topic aliases are assigned to the first topics that a connection
+     * receives.
+     */
     MqttMessage packet(int packetId, boolean duplicate, Packets client, Map<String, Integer> aliases) {
         String topic = message.topic().text();
         boolean known = aliases.containsKey(topic);

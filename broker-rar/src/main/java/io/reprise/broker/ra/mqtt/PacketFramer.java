@@ -22,7 +22,7 @@ final class PacketFramer extends ByteToMessageDecoder {
         this.refuse = refuse;
     }
 
-    /** The size of the packet that is being passed on. Its receiver releases that much of the budget. */
+    /** Returns the size of the packet that is being passed on. The next handler releases that much of the budget. */
     int packetBytes() {
         return packetBytes;
     }

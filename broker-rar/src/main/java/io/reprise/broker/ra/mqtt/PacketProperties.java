@@ -24,7 +24,7 @@ record PacketProperties(MqttProperties all) {
         return all.getProperty(id) != null;
     }
 
-    /** The unsigned value. */
+    /** Returns the unsigned value of a property, or {@code defaultValue} if it is absent. */
     long number(int id, long absent) {
         return all.getProperty(id) instanceof IntegerProperty found ? Integer.toUnsignedLong(found.value()) : absent;
     }
@@ -42,7 +42,7 @@ record PacketProperties(MqttProperties all) {
         return all.getProperty(USER_PROPERTY) instanceof UserProperties found ? found.value() : List.of();
     }
 
-    /** The encoded size of the properties of a PUBLISH, with their length field. */
+    /** Returns the encoded size of the properties of a PUBLISH, including their length field. */
     int publishBytes() {
         int size = 0;
         for (MqttProperty<?> property : all.listAll()) {
@@ -62,7 +62,7 @@ record PacketProperties(MqttProperties all) {
         return variableBytes(size) + size;
     }
 
-    /** The size of a Variable Byte Integer. */
+    /** Returns the encoded size of a Variable Byte Integer. */
     static int variableBytes(int value) {
         return (Integer.SIZE - Integer.numberOfLeadingZeros(value | 1) + 6) / 7;
     }

@@ -147,7 +147,7 @@ final class PacketSyntax {
         }
     }
 
-    /** Returns the set of those present. User properties are allowed everywhere. */
+    /** Checks the properties and returns a bit set of those present. User properties are allowed everywhere. */
     private long properties(ByteBuf packet, long allowed) {
         if (!version5) {
             return 0;

@@ -40,7 +40,7 @@ record Packets(boolean version5, long maxPacketBytes, int maxAliases, boolean wa
 
     private static final int MAX_REASON_CHARACTERS = 500;
 
-    /** At least what a packet with a reason string needs besides that string. */
+    /** An upper bound for the size of a packet without its reason string. */
     private static final int OVERHEAD_BYTES = 16;
 
     static Packets of(MqttConnectMessage connect, boolean version5) {
@@ -57,7 +57,7 @@ record Packets(boolean version5, long maxPacketBytes, int maxAliases, boolean wa
         return Math.min(settings.maxUnconfirmed(), MAX_PACKET_ID);
     }
 
-    /** Only version 5 lets the broker shorten it [MQTT-3.2.2-21]. */
+    /** Returns the effective keep-alive time. Only version 5 lets the broker shorten it [MQTT-3.2.2-21]. */
     int keepAliveSeconds(ConnectRequest request, WireSettings settings) {
         int wanted = request.keepAliveSeconds();
         int limit = (int) settings.maxKeepAlive().toSeconds();
@@ -82,7 +82,7 @@ record Packets(boolean version5, long maxPacketBytes, int maxAliases, boolean wa
         return connAck(0, sessionPresent, properties);
     }
 
-    /** The last packet of a connection; null if the protocol version has none for this case. */
+    /** Returns the packet that closes a connection, or null if the protocol version has none for this case. */
     @Nullable
     MqttMessage goodbye(boolean accepted, Reason reason, String text) {
         if (!version5) {
@@ -98,7 +98,10 @@ record Packets(boolean version5, long maxPacketBytes, int maxAliases, boolean wa
                 : connAck(reason.inConnAck().code, false, reasonString(text, 0));
     }
 
-    /** The refusal of a version 5 CONNECT that was not decoded, so that Netty's encoder does not know the version. */
+    /**
+     * Encodes the rejection of a version 5 CONNECT that was not decoded, in which case Netty's encoder does not know
+     * the version.
+     */
     static ByteBuf undecodedRefusal(Reason reason) {
         return Unpooled.wrappedBuffer(new byte[] {0x20, 3, 0, (byte) reason.inConnAck().code, 0});
     }
@@ -111,7 +114,7 @@ record Packets(boolean version5, long maxPacketBytes, int maxAliases, boolean wa
                 .build();
     }
 
-    /** PUBACK, PUBREC, PUBREL or PUBCOMP. */
+    /** Builds a PUBACK, PUBREC, PUBREL or PUBCOMP. */
     MqttMessage reply(MqttMessageType type, int packetId, Reason reason, String text) {
         return new MqttMessage(
                 header(type),

@@ -12,7 +12,10 @@ final class Permits {
         free = count;
     }
 
-    /** Takes a permit if one is free. Otherwise {@code granted} runs later, and its caller then has one. */
+    /**
+     * Takes a permit and returns true if one is free. Otherwise returns false, and runs {@code granted} once a permit
+     * has been taken for the caller.
+     */
     synchronized boolean acquire(Runnable granted) {
         if (free == 0) {
             waiting.add(granted);

@@ -79,7 +79,7 @@ enum Reason {
         };
     }
 
-    /** The nearest code that CONNACK allows. */
+    /** Returns the closest code that CONNACK allows. */
     Reason inConnAck() {
         return this == SHUTTING_DOWN
                         || this == KEEP_ALIVE_TIMEOUT
@@ -89,17 +89,17 @@ enum Reason {
                 : this;
     }
 
-    /** The nearest code that PUBACK, PUBREC and SUBACK allow. */
+    /** Returns the closest code that PUBACK, PUBREC and SUBACK allow. */
     Reason inAcknowledgement() {
         return this == UNAVAILABLE ? IMPLEMENTATION_SPECIFIC : this;
     }
 
-    /** The nearest code that DISCONNECT allows. */
+    /** Returns the closest code that DISCONNECT allows. */
     Reason inDisconnect() {
         return this == UNAVAILABLE ? BUSY : this;
     }
 
-    /** The CONNACK return code of MQTT 3.1.1; empty if that version closes the connection without one. */
+    /** Returns the CONNACK return code of MQTT 3.1.1, or empty if that version closes the connection without one. */
     OptionalInt returnCode() {
         return switch (inConnAck()) {
             case UNSUPPORTED_VERSION -> OptionalInt.of(1);

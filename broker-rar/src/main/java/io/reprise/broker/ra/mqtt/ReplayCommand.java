@@ -35,7 +35,7 @@ final class ReplayCommand {
         return ReplayWish.of(from, id);
     }
 
-    /** A plus sign stays, because time zone offsets contain one. */
+    /** Percent-decodes a value. A plus sign is kept, because time zone offsets contain one. */
     private static String decode(String value) {
         try {
             return URLDecoder.decode(value.replace("+", "%2B"), UTF_8);

@@ -8,8 +8,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection's subscriptions, and the path by which each gets a guaranteed message: the session's queue or the live tap. Message ids
- * mark where a subscription changed paths, so that no message takes both or neither.
+ * A connection's subscriptions, and the path by which each gets a guaranteed message: the session's queue or the live
+ * subscription ({@code LiveTap}). Message ids mark where a subscription changed paths, so that each message takes
+ * exactly one.
  */
 final class Routes {
     private final String origin;
@@ -29,7 +30,7 @@ final class Routes {
         origin = MessageMapping.origin(clientId);
     }
 
-    /** Adds or replaces a subscription that took effect after a message. */
+    /** Adds or replaces a subscription that took effect after the given message id. */
     void put(Subscription subscription, long msgId) {
         Route old = byFilter.getOrDefault(subscription.filter().text(), new Route(subscription, 0, 0));
         long after = subscription.isQueued() && old.throughMsgId() != Long.MAX_VALUE ? msgId : old.afterMsgId();
@@ -41,7 +42,7 @@ final class Routes {
                         subscription.isQueued() ? Long.MAX_VALUE : Math.min(old.throughMsgId(), msgId)));
     }
 
-    /** Adds a stored subscription, which gets what the queue already holds. */
+    /** Adds a stored subscription, which also receives the messages already in the queue. */
     void restore(Subscription subscription, long msgId) {
         byFilter.put(
                 subscription.filter().text(),
@@ -58,7 +59,7 @@ final class Routes {
         return route == null ? null : route.subscription();
     }
 
-    /** A modifiable copy, by filter. */
+    /** Returns a modifiable copy of the subscriptions, keyed by filter. */
     Map<String, Subscription> all() {
         Map<String, Subscription> all = new LinkedHashMap<>();
         byFilter.forEach((filter, route) -> all.put(filter, route.subscription()));

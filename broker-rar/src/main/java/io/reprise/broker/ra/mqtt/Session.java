@@ -19,14 +19,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs all work for one client id, one task at a time, on the pool for blocking calls. Everything that it reaches is therefore
- * single-threaded, also during a takeover. Its non-private methods may be called by any thread.
+ * Runs all work for one client id, one task at a time, on the pool for blocking calls. The session's state is therefore
+ * single-threaded, even when another connection takes over the client id. Any thread may call the non-private methods.
  */
 final class Session implements Executor {
     private static final int TASKS_PER_TURN = 512;
     private static final long LOCK_RETRY_MILLIS = 20;
 
-    /** Ten seconds, in which a cluster has dropped a node that does not answer. */
+    /** Amounts to ten seconds, which is enough for a cluster to drop an unresponsive node. */
     private static final int LOCK_ATTEMPTS = 500;
 
     private final Sessions sessions;
@@ -40,7 +40,7 @@ final class Session implements Executor {
     private boolean awaitsPermit;
     private boolean awaitsLock;
 
-    /** Work that keeps its order, and may have to wait for the outcomes of the publishes before it. */
+    /** An action that runs in submission order, and may have to wait for the outcomes of earlier publishes. */
     private record Command(Predicate<ConnectedSession> mustWait, boolean blocks, Runnable action) {}
 
     Session(Sessions sessions, SessionId id) {
@@ -82,7 +82,7 @@ final class Session implements Executor {
         afterPublishes(() -> ifCurrent(client, session -> session.close(cause)));
     }
 
-    /** The socket has closed. Releases the connection's hold on this object. */
+    /** Handles the closing of the socket, and releases the connection's reference to this session. */
     void closed(Client client, CloseReason reason) {
         afterPublishes(() -> {
             try {
@@ -96,7 +96,9 @@ final class Session implements Executor {
         });
     }
 
-    /** Does what is due for an offline session, and releases the caller's hold. */
+    /**
+     * Publishes the will of an offline session and expires it, if these are due. Then releases the caller's reference.
+     */
     void review(Runnable then) {
         afterPublishes(() -> {
             reviewNow();
@@ -105,7 +107,10 @@ final class Session implements Executor {
         });
     }
 
-    /** Disconnects and deletes the session, and releases the caller's hold. The result says whether it existed. */
+    /**
+     * Disconnects and deletes the session, and releases the caller's reference. The result is whether the session
+     * existed.
+     */
     CompletableFuture<Boolean> delete() {
         CompletableFuture<Boolean> result = new CompletableFuture<>();
         afterPublishes(() -> whenLocked(
@@ -127,7 +132,10 @@ final class Session implements Executor {
         }
     }
 
-    /** Runs an action under the session's lock. While another node has that, later commands wait, and no thread does. */
+    /**
+     * Runs an action under the session's lock. While another node holds the lock, later commands wait without blocking
+     * a thread.
+     */
     private void whenLocked(int attempts, BooleanSupplier acquire, Runnable action, Consumer<RuntimeException> failed) {
         try {
             yieldIfInterrupted();
@@ -148,7 +156,10 @@ final class Session implements Executor {
         }
     }
 
-    /** A client that will be refused must not disconnect the current one. */
+    /**
+     * Acquires the lock for a connecting client. Checks its rights first, because a client that will be rejected must
+     * not disconnect the current one.
+     */
     private boolean lockFor(Client client) {
         Will will = client.request().will();
         if (will != null) {
@@ -161,7 +172,10 @@ final class Session implements Executor {
         return lock.tryAcquire(Reason.TAKEN_OVER);
     }
 
-    /** The review follows when the socket has closed, unless another node has the session by then. */
+    /**
+     * Disconnects the client and releases the lock if the lock was lost or another node demands it. The session is
+     * reviewed when the socket has closed, unless another node has it by then.
+     */
     private void yieldIfInterrupted() {
         Reason reason = lock.interruption();
         if (reason != null) {

@@ -2,7 +2,7 @@ package io.reprise.broker.ra.mqtt;
 
 import io.reprise.broker.ra.wire.WireContext;
 
-/** What the parts of a connected session work with. */
+/** The objects that the components of a connected session share. */
 record SessionContext(Client client, SessionStore store, Session executor, WireContext wire, SessionQueues queues) {
     /** Whether the session outlives this connection, so that packet ids must be stored. */
     boolean isPersistent() {

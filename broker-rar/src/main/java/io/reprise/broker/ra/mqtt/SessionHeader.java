@@ -5,10 +5,11 @@ import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 
 /**
- * The record that every session has.
+ * The main record of a session.
  *
  * @param owner the identity of the latest connection, under which the will is published
- * @param disconnectedMillis milliseconds of the epoch; 0 while connected, or if the broker died meanwhile
+ * @param disconnectedMillis epoch milliseconds; 0 while connected, or if the broker crashed while the client was
+ *     connected
  */
 record SessionHeader(ClientIdentity owner, boolean version5, long expirySeconds, long disconnectedMillis) {
     boolean isConnected() {

@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.mqtt;
 
-/** A client id is unique within its VPN. */
+/** Identifies a session. A client id is unique within its VPN. */
 record SessionId(String vpn, String clientId) {
     @Override
     public String toString() {

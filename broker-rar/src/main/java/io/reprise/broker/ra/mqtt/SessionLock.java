@@ -11,8 +11,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives one node of a cluster the right to change a session. The node holds it while the client is connected and during a review. On a
- * single server it is always granted. Used only on its session's executor.
+ * Gives one node of a cluster the right to change a session. The node holds it while the client is connected, and while
+ * it checks the will and expiry of an offline session. On a single server it is always granted. Used only on its
+ * session's executor.
  */
 final class SessionLock {
     private final Optional<CoordinationSpi> cluster;
@@ -21,7 +22,7 @@ final class SessionLock {
     private final Runnable interrupted;
     private @Nullable LockSpi lock;
 
-    /** Outlasts {@link #release}, so that work which finishes late is still fenced. */
+    /** The most recent lock. It is kept after {@link #release}, so that work which finishes late is still fenced. */
     private @Nullable LockSpi latest;
 
     private Events events = new Events();
@@ -62,7 +63,7 @@ final class SessionLock {
         return latest == null ? unit : latest.fence(unit);
     }
 
-    /** Does the same for a change of a queue, and blocks until it is durable. */
+    /** Applies a queue change with the same fencing, and blocks until it is durable. */
     void change(QueueChange change) {
         if (latest == null) {
             change.applyTo(broker.routing());

@@ -29,9 +29,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Creates and deletes the queues of sessions and of shared subscriptions. A record is written before its queue is created and removed
- * after it is deleted, so that a crash leaves no queue without a session. The session's lock fences every change. A group's lock
- * is taken later, so it is held for as long as that one. Thread-safe; all methods block.
+ * Creates and deletes the queues of sessions and of shared subscriptions. A record is written before its queue is
+ * created and removed after it is deleted, so that a crash leaves no queue without a session. The session's lock fences
+ * every change. A group's lock is taken after the session's, so it is valid for as long as the session's is.
+ * Thread-safe; all methods block.
  */
 final class SessionQueues {
     private static final int HASH_BYTES = 16;
@@ -130,7 +131,10 @@ final class SessionQueues {
         return context.broker().routing().endpoints(caller);
     }
 
-    /** A full queue drops new messages, so that an absent subscriber cannot stop the publishers. */
+    /**
+     * Returns the queue settings. A full queue drops new messages, so that an offline subscriber cannot block the
+     * publishers.
+     */
     private EndpointSettings settings() {
         return EndpointSettings.clientCreated(EndpointKind.QUEUE)
                 .with(EndpointAttributes.MAX_SPOOL_USAGE, (long)
@@ -150,7 +154,7 @@ final class SessionQueues {
         }
     }
 
-    /** Another node holds the lock for at most two commits, or until its link ends. */
+    /** Waits for a group's lock. Another node holds it for at most two commits, or until its link ends. */
     private static LockSpi awaitLock(CoordinationSpi cluster, String vpn, String name) {
         while (true) {
             Optional<LockSpi> lock = cluster.tryLock(vpn, name, "", ClusterLock.Holder.NONE);

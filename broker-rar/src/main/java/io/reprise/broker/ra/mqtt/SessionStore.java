@@ -9,21 +9,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The durable records of one session. Commits block. Every unit that changes them must pass through the fence. */
+/**
+ * The durable records of one session. Commits block. Every work unit that changes the records must be fenced with
+ * {@link #fenced}.
+ */
 record SessionStore(BrokerSpi broker, SessionId id, SessionLock lock) {
     static final String HEADER = "session";
     static final String WILL = "will";
 
-    /** Followed by the filter. */
+    /** Key prefix of a subscription, followed by its filter. */
     static final String SUBSCRIPTION = "sub/";
 
-    /** Followed by a filter whose retained messages were not all sent. The value is the last topic sent. */
+    /** Key prefix followed by a filter whose retained messages were not all sent. The value is the last topic sent. */
     static final String RETAINED = "retained/";
 
-    /** Followed by the id of a QoS 2 publish that the client has not released. */
+    /** Key prefix followed by the packet id of a QoS 2 publish that the client has not released. */
     static final String INBOUND = "in/";
 
-    /** Followed by the id of an unfinished delivery. */
+    /** Key prefix followed by the packet id of an unfinished delivery. */
     static final String OUTBOUND = "out/";
 
     /** Returns a store for reading, which takes no lock. */
@@ -35,7 +38,7 @@ record SessionStore(BrokerSpi broker, SessionId id, SessionLock lock) {
         return broker.administration(id.vpn()).sessionRecords();
     }
 
-    /** The records whose keys have a prefix, by the rest of the key. */
+    /** Returns the records whose keys have the prefix, keyed by the rest of the key. */
     Map<String, byte[]> read(String prefix) {
         Map<String, byte[]> found = new LinkedHashMap<>();
         records().of(id.clientId()).forEach((key, value) -> {

@@ -18,7 +18,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** The sessions that are in use, and the timers of those that are offline. Thread-safe. */
+/**
+ * Holds the sessions that are in use, and the timers of offline sessions. A timer triggers a review, which publishes
+ * the session's will and expires the session when these are due. Thread-safe.
+ */
 final class Sessions {
     private static final System.Logger LOG = SafeLogger.of(Sessions.class);
     private static final long CLOSE_SECONDS = 10;
@@ -54,7 +57,7 @@ final class Sessions {
         return queues;
     }
 
-    /** A session needs one of these to wait for a commit. */
+    /** Returns the permits that limit how many sessions may block on a commit at once. */
     Permits blocking() {
         return blocking;
     }
@@ -63,7 +66,10 @@ final class Sessions {
         return closing;
     }
 
-    /** Returns the only object for this id. It is kept until each call has been matched by {@link #release}. */
+    /**
+     * Returns the single instance for this id and increments its reference count. Each call must be matched by {@link
+     * #release}.
+     */
     Session acquire(SessionId id) {
         return requireNonNull(inUse.compute(
                         id,
@@ -96,7 +102,10 @@ final class Sessions {
                                 TimeUnit.MILLISECONDS)));
     }
 
-    /** Tries again in a second. If the VPN is not served here, the session is reviewed when it is again. */
+    /**
+     * Retries a failed review in a second. If the VPN is unavailable on this node, the session is reviewed when the VPN
+     * returns.
+     */
     void reviewFailed(SessionId id, MqttException cause) {
         LOG.log(System.Logger.Level.DEBUG, () -> id + " could not be updated: " + cause.text());
         schedule(
@@ -126,7 +135,7 @@ final class Sessions {
         }
     }
 
-    /** A few at a time, so that reconnecting clients find free threads. */
+    /** Reviews the next session. Only a few reviews run at once, so that reconnecting clients find free threads. */
     private void reviewNext(String vpn, Queue<String> ids) {
         String next = ids.poll();
         if (next != null && !closing) {
@@ -138,7 +147,10 @@ final class Sessions {
         return context.broker().administration(vpn).sessionRecords();
     }
 
-    /** Changes when sessions may have lost their connections or timers. A single server has new records after each recovery. */
+    /**
+     * Returns a token that changes when sessions may have lost their connections or timers, or empty if the VPN is
+     * unavailable. On a single server the token is the records object, which each recovery replaces.
+     */
     private Optional<Object> term(String vpn) {
         try {
             Optional<CoordinationSpi> cluster = context.broker().coordination();
@@ -153,7 +165,10 @@ final class Sessions {
         }
     }
 
-    /** Waits until the closed connections have stored their state. Wills and expiries that remain are due at the next start. */
+    /**
+     * Waits until the closed connections have stored their state. Pending wills and expiries are processed at the next
+     * start.
+     */
     void close() {
         closing = true;
         timers.values().forEach(timer -> timer.cancel(false));

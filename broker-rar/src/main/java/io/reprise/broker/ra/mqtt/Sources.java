@@ -33,11 +33,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a connection's messages come from: its own queue, the queues of its shared subscriptions, and a live tap. Each queue gets one
- * credit at a time, so that no message is read before the client can take it. Used only on its session's executor.
+ * The sources of a connection's messages: its own queue, the queues of its shared subscriptions, and a live
+ * subscription ({@link LiveTap}). Each queue gets one credit at a time, so that no message is read before the client
+ * can take it. Used only on its session's executor.
  */
 final class Sources {
-    /** In place of a shared subscription's filter: the session's own queue. */
+    /** The key of the session's own queue. Other queues are keyed by the filter of their shared subscription. */
     static final String OWN = "";
 
     private static final System.Logger LOG = SafeLogger.of(Sources.class);
@@ -68,7 +69,9 @@ final class Sources {
             return source.filter;
         }
 
-        /** A QoS 2 delivery is resumed after a lost connection, so that is no failed attempt. */
+        /**
+         * Prevents a lost connection from counting as a failed attempt, because a QoS 2 delivery is resumed afterwards.
+         */
         void exempt() {
             source.receiver.apply(delivery.token(), DeliveryAction.EXEMPT);
         }
@@ -143,7 +146,7 @@ final class Sources {
         return requireNonNull(bound.get(OWN)).flow;
     }
 
-    /** Sets the tap's filters. At QoS 1 and 2 it supplies only direct messages. */
+    /** Sets the filters of the live subscription. For QoS 1 and 2 subscriptions it supplies only direct messages. */
     LiveTap.Snapshots tap(Collection<Subscription> subscriptions, List<TopicFilter> snapshots) {
         if (tap == null) {
             tap = context.client().vpn().live().openTap(context.client().id(), context.executor()::wake);
@@ -176,7 +179,10 @@ final class Sources {
         return null;
     }
 
-    /** Whether the own queue's next message has been taken, or it has had none since {@link #recheckBacklog}. */
+    /**
+     * Returns whether the session's own queue has delivered its next message, or has been found empty since {@link
+     * #recheckBacklog}.
+     */
     boolean isOwnQueueWaiting() {
         Source own = bound.get(OWN);
         return own == null || own.holding || (own.idle && !(own.lastDoubted && own.open > 0));
@@ -222,7 +228,10 @@ final class Sources {
         private boolean holding;
         private boolean idle;
 
-        /** While a doubted message is open, the engine may withhold the rest of the backlog. */
+        /**
+         * Whether the last delivery may have had an uncounted attempt. While such a delivery is unsettled, the engine
+         * may withhold the rest of the backlog.
+         */
         private boolean lastDoubted;
 
         private int open;

@@ -11,7 +11,7 @@ import io.reprise.broker.model.message.WireWriter;
  * @param identifier 0 for none
  */
 record Subscription(MqttFilter filter, int qos, boolean noLocal, boolean retainAsPublished, int identifier) {
-    /** Whether the session's own queue collects its guaranteed messages. */
+    /** Returns whether this subscription's guaranteed messages are stored in the session's own queue. */
     boolean isQueued() {
         return qos > 0 && !filter.isShared();
     }

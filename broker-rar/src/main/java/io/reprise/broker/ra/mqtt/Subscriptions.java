@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Carries out SUBSCRIBE and UNSUBSCRIBE, which are durable when acknowledged. Used only on its session's executor; blocks. */
+/**
+ * Handles SUBSCRIBE and UNSUBSCRIBE. The changes are durable before they are acknowledged. Used only on its session's
+ * executor; its methods block.
+ */
 final class Subscriptions {
     private static final System.Logger LOG = SafeLogger.of(Subscriptions.class);
 
@@ -110,7 +113,9 @@ final class Subscriptions {
         client.socket().send(client.packets().subAck(packet.variableHeader().messageId(), codes, problem));
     }
 
-    /** @param filters those of the session, to which the granted one is added */
+    /**
+     * @param filters the session's filters, to which the granted one is added
+     */
     private Granted grant(MqttTopicSubscription request, int identifier, Set<String> filters) {
         MqttFilter filter = permitted(MqttFilter.parse(request.topicFilter()));
         MqttSubscriptionOption options = request.option();
@@ -141,7 +146,10 @@ final class Subscriptions {
                 wantsRetained && !filter.isShared());
     }
 
-    /** A client that may read only what is below {@code a} can still subscribe to {@code a/#}, unless it shares the subscription. */
+    /**
+     * Checks a filter against the access rules. A client that may read only the topics below {@code a} can still
+     * subscribe to {@code a/#}, unless the subscription is shared.
+     */
     private MqttFilter permitted(MqttFilter filter) {
         EndpointAdministration access = context.queues().endpoints(client.caller());
         access.requireSubscribe(filter.filters().get(0));
@@ -156,7 +164,10 @@ final class Subscriptions {
         }
     }
 
-    /** The queue has both the old and the new filters while the tap changes, so a change of QoS leaves no gap [MQTT-3.8.4-4]. */
+    /**
+     * Activates granted subscriptions. The queue keeps both the old and the new filters while the live subscription
+     * changes, so a change of QoS leaves no gap [MQTT-3.8.4-4].
+     */
     private void activate(List<Granted> granted) {
         Map<String, Subscription> current = routes.all();
         List<Subscription> oldAndNew = new ArrayList<>(current.values());

@@ -70,7 +70,7 @@ final class Transmitter {
                 && isWritable();
     }
 
-    /** The QoS at which an earlier connection sent this message. */
+    /** Returns the QoS at which an earlier connection sent this message. */
     OptionalInt resumedQos(MessageRef message) {
         Flight flight = findInterrupted(message);
         return flight == null ? OptionalInt.empty() : OptionalInt.of(flight.qos);
@@ -107,7 +107,7 @@ final class Transmitter {
      * Starts or resumes a delivery.
      *
      * @param publish null to discard the message
-     * @param taken null for a retained message
+     * @param pending null for a retained message
      */
     void send(@Nullable OutgoingPublish publish, MessageRef message, Sources.@Nullable Taken taken) {
         if (publish != null && publish.qos() > 0) {
@@ -150,7 +150,7 @@ final class Transmitter {
                 flights.size() < Packets.MAX_PACKET_ID, Reason.QUOTA_EXCEEDED, "All packet identifiers are in use");
         int derived = Math.floorMod(message.id() - 1, Packets.MAX_PACKET_ID) + 1;
         int id = derived;
-        // Downwards, so as not to take the ids of the following messages.
+        // Search downwards, to leave the derived ids of the following messages free.
         while (flights.containsKey(id)) {
             id = id == 1 ? Packets.MAX_PACKET_ID : id - 1;
         }
@@ -241,7 +241,10 @@ final class Transmitter {
         }
     }
 
-    /** Submits the acknowledgements and packet ids gathered so far as one unit. Does not block, as the unit publishes nothing. */
+    /**
+     * Submits the acknowledgements and packet ids gathered so far as one work unit. Does not block, because the unit
+     * publishes nothing.
+     */
     void flush() {
         if (unit.isEmpty()) {
             return;

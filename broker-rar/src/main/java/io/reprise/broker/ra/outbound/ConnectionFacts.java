@@ -3,9 +3,9 @@ package io.reprise.broker.ra.outbound;
 import jakarta.resource.spi.ManagedConnectionMetaData;
 
 /**
- * What the container may want to know of a connection.
+ * The metadata that a managed connection reports to the container.
  *
- * @param userName empty if it gave none
+ * @param userName empty if no user name was given
  */
 record ConnectionFacts(String userName) implements ManagedConnectionMetaData {
     @Override
@@ -19,7 +19,7 @@ record ConnectionFacts(String userName) implements ManagedConnectionMetaData {
         return version == null ? "development" : version;
     }
 
-    /** 0: no limit. */
+    /** Returns 0, which means no limit. */
     @Override
     public int getMaxConnections() {
         return 0;

@@ -29,8 +29,9 @@ import java.lang.ref.Reference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection as an application in a container holds it: it costs nothing until its one session is made, which takes a managed
- * connection from the pool. At most one session at a time, no listeners [JMS 3.1 §12.2]. Thread-safe.
+ * The connection that an application in a container holds. It uses no resources until its session is created, which
+ * takes a managed connection from the pool. It allows one session at a time and no listeners [JMS 3.1 §12.2].
+ * Thread-safe.
  */
 final class ConnectionHandle implements XAQueueConnection, XATopicConnection {
     private final ConnectionSource source;
@@ -41,7 +42,7 @@ final class ConnectionHandle implements XAQueueConnection, XATopicConnection {
     private boolean started;
     private boolean closed;
 
-    /** What is released if the application drops the connection. Must not reference the handle. */
+    /** The resources to release if the application drops the connection. Must not reference the handle. */
     private static final class Held {
         final TemporaryDestinations temporaries = new TemporaryDestinations();
         volatile @Nullable PooledSession session;
@@ -69,7 +70,9 @@ final class ConnectionHandle implements XAQueueConnection, XATopicConnection {
         void run() throws JMSException;
     }
 
-    /** @param login who the application says it is */
+    /**
+     * @param login the credentials that the application supplied
+     */
     ConnectionHandle(ConnectionSource source, Login login) {
         this.source = source;
         this.login = login;
@@ -163,7 +166,7 @@ final class ConnectionHandle implements XAQueueConnection, XATopicConnection {
             }
         } finally {
             if (transactions != null && !held.temporaries.isEmpty()) {
-                // The caller's transaction may have sent to one of them, and must still be able to commit.
+                // The caller's transaction may have sent to a temporary destination, and must still be able to commit.
                 transactions.afterCompletion(held.temporaries::deleteAll);
             }
         }

@@ -7,14 +7,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A managed connection's part in branches. The connection is opened when it is first used, so a branch may be joined before: its seat
- * is taken over by the connection then. Thread-safe.
+ * Enlists a managed connection in XA branches. The underlying connection is opened on first use, so a branch may be
+ * joined before it exists. The connection then joins that branch when it opens. Thread-safe.
  */
 final class ConnectionParticipant implements BranchParticipant {
     private @Nullable ConnectionBranch seat;
     private @Nullable Branch joined;
 
-    /** The connection has been opened. */
+    /** Attaches the newly opened connection, and joins it to the current branch if there is one. */
     synchronized void opened(Supplier<ConnectionBranch> opening) {
         ConnectionBranch opened = opening.get();
         seat = opened;
@@ -23,7 +23,7 @@ final class ConnectionParticipant implements BranchParticipant {
         }
     }
 
-    /** Whether what is sent or received now is in a branch. */
+    /** Returns whether sends and receives are currently part of a branch. */
     synchronized boolean isJoined() {
         return joined != null;
     }

@@ -37,7 +37,7 @@ final class ConnectionSource {
         T open(RepriseConnectionFactory factory, String user, String password) throws JMSException;
     }
 
-    /** Opens a connection or context in whichever of the two ways the factory's mode selects. */
+    /** Opens a pooled or an unmanaged connection or context, according to the factory's mode. */
     <T> T open(
             @Nullable String user,
             @Nullable String password,
@@ -117,7 +117,7 @@ final class ConnectionSource {
         try {
             await(() -> broker().requireStarted(factory.getVpn()));
         } finally {
-            // Past the deadline each operation reports its own failure, and a VPN that works is usable.
+            // After the deadline, stop waiting: each operation reports its own failure, and a working VPN is usable.
             waitIsOver = startup.hasExpired();
         }
         if (given.equals(Login.NONE)) {

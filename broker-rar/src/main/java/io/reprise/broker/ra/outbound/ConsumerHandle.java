@@ -10,7 +10,7 @@ import jakarta.jms.TopicSubscriber;
 import org.apache.qpid.jms.JmsMessageConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** A consumer in a container: receives, never listens [JMS 3.1 §12.2]. One thread at a time. */
+/** A consumer in a container. It cannot have a listener [JMS 3.1 §12.2]. Not thread-safe. */
 final class ConsumerHandle implements QueueReceiver, TopicSubscriber {
     private final ConnectionHandle parent;
     private final JmsMessageConsumer consumer;

@@ -16,8 +16,8 @@ import org.apache.qpid.jms.JmsSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection with its one session in the simplified API, as an application in a container holds it [JMS 3.1 §12.2]. The session is
- * made with the first use. One thread at a time.
+ * The JMSContext that an application in a container holds [JMS 3.1 §12.2]. Its session is created on first use. Not
+ * thread-safe.
  */
 final class ContextHandle extends SessionContext implements XAJMSContext {
     private final ConnectionHandle connection;

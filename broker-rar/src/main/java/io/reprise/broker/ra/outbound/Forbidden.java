@@ -3,7 +3,7 @@ package io.reprise.broker.ra.outbound;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.IllegalStateRuntimeException;
 
-/** What applications in a container must not do [JMS 3.1 §12.2]. */
+/** Creates the exceptions for methods that applications in a container must not call [JMS 3.1 §12.2]. */
 final class Forbidden {
     private Forbidden() {}
 

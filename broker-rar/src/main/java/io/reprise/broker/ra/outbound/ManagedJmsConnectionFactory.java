@@ -100,12 +100,12 @@ public final class ManagedJmsConnectionFactory extends FactoryOverloads implemen
         return reference;
     }
 
-    /** The VPN that it connects to. */
+    /** Returns the name of the VPN that this factory connects to. */
     public String vpnName() {
         return managedFactory.getVpn();
     }
 
-    /** The client id of its connections; empty: none. */
+    /** Returns the client id of this factory's connections, or an empty string if there is none. */
     public String clientId() {
         return managedFactory.getClientId();
     }

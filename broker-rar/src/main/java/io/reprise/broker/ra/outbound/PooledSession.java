@@ -16,7 +16,7 @@ public final class PooledSession implements AutoCloseable {
     private @Nullable Options options;
     private @Nullable JmsSession session;
 
-    /** What the session is created with; the mode is ignored in a JTA transaction. */
+    /** The parameters of the session. The mode is ignored in a JTA transaction. */
     record Options(int sessionMode, Domain domain, TemporaryDestinations temporaries) {}
 
     PooledSession() {}
@@ -41,7 +41,10 @@ public final class PooledSession implements AutoCloseable {
         }
     }
 
-    /** The container has taken the connection back. A JTA transaction keeps the work done so far. */
+    /**
+     * Closes the session because the container has taken the connection back. A JTA transaction keeps the work done so
+     * far.
+     */
     void detach() {
         synchronized (this) {
             connection = null;
@@ -70,7 +73,10 @@ public final class PooledSession implements AutoCloseable {
         }
     }
 
-    /** Closes a session that the application dropped. The pool grew only because of the leak, so its thread ends too. */
+    /**
+     * Closes a session that the application dropped. Also closes the underlying connection and its thread, because the
+     * pool grew only as a result of the leak.
+     */
     void closeLeaked() {
         Quietly.close(() -> {
             connection().disconnectAtCleanup();

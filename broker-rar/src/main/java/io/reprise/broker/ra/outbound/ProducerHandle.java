@@ -8,7 +8,7 @@ import jakarta.jms.MessageProducer;
 import org.apache.qpid.jms.JmsMessageProducer;
 import org.jspecify.annotations.Nullable;
 
-/** A producer in a container: never asynchronous [JMS 3.1 §12.2]. One thread at a time. */
+/** A producer in a container. It cannot send asynchronously [JMS 3.1 §12.2]. Not thread-safe. */
 class ProducerHandle implements MessageProducer {
     private final ConnectionHandle parent;
     private final JmsMessageProducer producer;

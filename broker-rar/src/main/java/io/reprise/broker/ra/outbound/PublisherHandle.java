@@ -7,7 +7,7 @@ import jakarta.jms.TopicPublisher;
 import org.apache.qpid.jms.JmsMessageProducer;
 import org.jspecify.annotations.Nullable;
 
-/** The same for topics alone. */
+/** A {@link ProducerHandle} for topics. */
 final class PublisherHandle extends ProducerHandle implements TopicPublisher {
     PublisherHandle(ConnectionHandle parent, JmsMessageProducer producer) {
         super(parent, producer);

@@ -5,7 +5,7 @@ import jakarta.jms.JMSException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
-/** Closes what nobody waits for. */
+/** Closes a resource and only logs a failure, for callers that cannot report one. */
 final class Quietly {
     private static final Logger LOG = SafeLogger.of(Quietly.class);
 

@@ -31,9 +31,9 @@ import org.apache.qpid.jms.JmsSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pooled connection to a VPN [JCA 2.1 §6.5.4]. The client's connection beneath is opened with the first handle, so that recovery,
- * which has none, holds nothing; each handle has a session of its own, closed with it. Used by one application at a time, by the
- * container's threads, and by the transaction manager's.
+ * A pooled connection to a VPN [JCA 2.1 §6.5.4]. The underlying client connection is opened with the first handle, so
+ * XA recovery, which takes no handle, holds no resources. Each handle has its own session, which closes with it. Used
+ * by one application at a time, and also by container and transaction manager threads.
  */
 final class RepriseManagedConnection implements ManagedConnection {
     private final AdapterEnvironments adapter;
@@ -69,7 +69,7 @@ final class RepriseManagedConnection implements ManagedConnection {
         return login;
     }
 
-    /** A new handle with a session of its own. */
+    /** Returns a new handle with its own session. */
     @Override
     public PooledSession getConnection(Subject subject, ConnectionRequestInfo request) throws ResourceException {
         PooledSession handle = new PooledSession();
@@ -77,7 +77,7 @@ final class RepriseManagedConnection implements ManagedConnection {
         return handle;
     }
 
-    /** The handle goes on with a session of this connection. */
+    /** Moves the handle to a new session of this connection. */
     @Override
     public void associateConnection(Object handle) throws ResourceException {
         if (!(handle instanceof PooledSession ours)) {
@@ -118,7 +118,7 @@ final class RepriseManagedConnection implements ManagedConnection {
         disconnect();
     }
 
-    /** Whether the pool may hand it out again. */
+    /** Returns whether the pool may reuse this connection. */
     synchronized boolean isValid() {
         return !destroyed && !broken;
     }
@@ -179,12 +179,12 @@ final class RepriseManagedConnection implements ManagedConnection {
         return logWriter;
     }
 
-    /** Whether what is sent or received now is in a transaction that the container decides. */
+    /** Returns whether sends and receives are currently part of a transaction that the container controls. */
     boolean isInTransaction() {
         return participant.isJoined();
     }
 
-    /** Messages come from now on. */
+    /** Starts message delivery. */
     void start() throws JMSException {
         RepriseConnection open = open();
         if (open != null) {
@@ -192,7 +192,7 @@ final class RepriseManagedConnection implements ManagedConnection {
         }
     }
 
-    /** The application has closed the handle. */
+    /** Notifies the container that the application closed the handle. */
     void closed(PooledSession handle) {
         synchronized (this) {
             handles.remove(handle);
@@ -202,7 +202,7 @@ final class RepriseManagedConnection implements ManagedConnection {
         listeners.forEach(listener -> listener.connectionClosed(event));
     }
 
-    /** The application has ended its session's own transaction. */
+    /** Notifies the container that the application committed or rolled back its session's local transaction. */
     void locallyEnded(PooledSession handle, boolean committed) {
         ConnectionEvent event = new ConnectionEvent(
                 this,
@@ -217,7 +217,7 @@ final class RepriseManagedConnection implements ManagedConnection {
         }
     }
 
-    /** The connection can't be used any more: the pool drops it. */
+    /** Reports a connection error, so that the pool discards this connection. */
     private void failed(JMSException e) {
         broken = true;
         ConnectionEvent event = new ConnectionEvent(this, ConnectionEvent.CONNECTION_ERROR_OCCURRED, e);
@@ -236,7 +236,7 @@ final class RepriseManagedConnection implements ManagedConnection {
         }
     }
 
-    /** In a transaction of the container the mode asked for has no meaning [JMS 3.1 §12.5]. */
+    /** Creates a session. In a container transaction the requested mode is ignored [JMS 3.1 §12.5]. */
     JmsSession createSession(PooledSession.Options options) throws JMSException {
         int mode = isInTransaction() ? Session.AUTO_ACKNOWLEDGE : options.sessionMode();
         return required().createSession(mode, options.domain(), options.temporaries());

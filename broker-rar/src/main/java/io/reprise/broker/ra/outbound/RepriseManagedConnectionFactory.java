@@ -30,9 +30,10 @@ import javax.security.auth.Subject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes managed connections to one VPN, and the connection factory that applications look up [JCA 2.1 §6.5]. A JavaBean, configured
- * once by the container. Who a connection is for the VPN's access rules says the application, else the container's security context, else
- * the configuration; else it is client username {@code default}.
+ * Creates managed connections to one VPN, and the connection factory that applications look up [JCA 2.1 §6.5]. This is
+ * a JavaBean that the container configures once. A connection's identity for the VPN's access rules is the first
+ * available of: the application's credentials, the container's security context, the configured user, and the client
+ * username {@code default}.
  */
 public class RepriseManagedConnectionFactory
         implements ManagedConnectionFactory, ValidatingManagedConnectionFactory, ResourceAdapterAssociation {
@@ -70,7 +71,7 @@ public class RepriseManagedConnectionFactory
         }
     }
 
-    /** A plain JVM has its own factory: {@link io.reprise.broker.ra.jms.RepriseConnectionFactory}. */
+    /** Not supported. Outside a container, use {@link io.reprise.broker.ra.jms.RepriseConnectionFactory}. */
     @Override
     public Object createConnectionFactory() throws ResourceException {
         throw new NotSupportedException("a connection factory without a container's connection manager");
@@ -113,7 +114,10 @@ public class RepriseManagedConnectionFactory
         return invalid;
     }
 
-    /** Any idle one of the same user: they differ in nothing else, each session is made anew. */
+    /**
+     * Returns any valid idle connection with the same VPN and user. Nothing else distinguishes them, because each
+     * handle gets a new session.
+     */
     @Override
     public @Nullable ManagedConnection matchManagedConnections(
             Set connections, Subject subject, ConnectionRequestInfo request) {
@@ -136,7 +140,7 @@ public class RepriseManagedConnectionFactory
         vpn = value;
     }
 
-    /** The client id of every connection; empty: none. */
+    /** Returns the client id of every connection, or an empty string for none. */
     public String getClientId() {
         return clientId;
     }
@@ -145,7 +149,7 @@ public class RepriseManagedConnectionFactory
         clientId = value;
     }
 
-    /** The user of its connections; empty: client username {@code default}. */
+    /** Returns the user of the connections. If empty, they use the client username {@code default}. */
     public String getUserName() {
         return userName;
     }
@@ -172,7 +176,7 @@ public class RepriseManagedConnectionFactory
         connectionMode = value;
     }
 
-    /** How long connections wait for a starting broker, ISO 8601. */
+    /** Returns how long connections wait for a starting broker, as an ISO 8601 duration. */
     public String getStartupTimeout() {
         return startupTimeout;
     }
@@ -189,7 +193,10 @@ public class RepriseManagedConnectionFactory
         password = value;
     }
 
-    /** What an ObjectMessage may bring to life: classes and packages separated by commas, or {@code *}. */
+    /**
+     * Returns the classes and packages that an ObjectMessage may deserialize, separated by commas, or {@code *} for
+     * all.
+     */
     public String getDeserializationAllowList() {
         return deserializationAllowList;
     }
@@ -198,7 +205,7 @@ public class RepriseManagedConnectionFactory
         deserializationAllowList = value;
     }
 
-    /** Whether messages are sent directly that don't say otherwise by {@code JMS_Reprise_DeliveryMode} [spec 1.5]. */
+    /** Returns whether messages are sent as direct messages unless they set {@code JMS_Reprise_DeliveryMode}. */
     public Boolean getSendDirect() {
         return sendDirect;
     }

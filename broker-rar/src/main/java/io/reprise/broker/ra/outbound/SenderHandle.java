@@ -7,7 +7,7 @@ import jakarta.jms.QueueSender;
 import org.apache.qpid.jms.JmsMessageProducer;
 import org.jspecify.annotations.Nullable;
 
-/** The same for queues alone. */
+/** A {@link ProducerHandle} for queues. */
 final class SenderHandle extends ProducerHandle implements QueueSender {
     SenderHandle(ConnectionHandle parent, JmsMessageProducer producer) {
         super(parent, producer);

@@ -33,8 +33,9 @@ import org.apache.qpid.jms.JmsSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session as an application in a container holds it: the client library's, without what Jakarta EE forbids there [JMS 3.1 §12.2,
- * WILDFLY.md 27]. Dead once it is closed or the container has taken its connection back. One thread at a time.
+ * The session that an application in a container holds. It wraps the client library's session and rejects the calls
+ * that Jakarta EE forbids [JMS 3.1 §12.2, WILDFLY.md 27]. It is unusable once it is closed or the container has taken
+ * its connection back. Not thread-safe.
  */
 final class SessionHandle implements QueueSession, TopicSession, XAQueueSession, XATopicSession {
     private final ConnectionHandle parent;
@@ -60,7 +61,7 @@ final class SessionHandle implements QueueSession, TopicSession, XAQueueSession,
         return pooled.connection();
     }
 
-    /** The container enlists it, so the application need not. */
+    /** Returns the resource that the container enlists. The application need not enlist it. */
     @Override
     public XAResource getXAResource() {
         return resource;
@@ -130,7 +131,9 @@ final class SessionHandle implements QueueSession, TopicSession, XAQueueSession,
         throw Forbidden.inContainer("Session.setMessageListener");
     }
 
-    /** For containers of applications with listeners of their own kind; not these [JMS 3.1 §12.2]. */
+    /**
+     * Always throws. This method is meant for application servers, and applications must not call it [JMS 3.1 §12.2].
+     */
     @Override
     public void run() {
         throw new java.lang.IllegalStateException("Session.run is not allowed in a container");

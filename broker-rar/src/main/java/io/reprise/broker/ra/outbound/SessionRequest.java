@@ -6,6 +6,6 @@ import jakarta.resource.spi.ConnectionRequestInfo;
 /**
  * A request for a pooled connection.
  *
- * @param login who asks, if the application says it
+ * @param login the credentials that the application supplied, if any
  */
 record SessionRequest(Login login) implements ConnectionRequestInfo {}

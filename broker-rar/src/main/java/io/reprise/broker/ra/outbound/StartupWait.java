@@ -9,8 +9,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds callers back while the broker starts. All callers share one deadline, which the first wait sets, so a broker that cannot start
- * does not block every later request as well. Thread-safe.
+ * Blocks callers while the broker starts. All callers share one deadline, which the first wait sets, so a broker that
+ * cannot start does not block every later request as well. Thread-safe.
  */
 final class StartupWait {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -27,7 +27,7 @@ final class StartupWait {
     /**
      * Repeats the step while it fails with {@code VPN_STARTING}.
      *
-     * @throws BrokerException any other failure at once, and that one after the deadline or an interrupt
+     * @throws BrokerException any other failure immediately, or {@code VPN_STARTING} after the deadline or an interrupt
      */
     void until(Runnable step) {
         while (true) {

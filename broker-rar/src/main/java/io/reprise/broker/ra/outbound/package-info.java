@@ -1,6 +1,6 @@
 /**
- * Connections of applications: the managed connection with its transactions, and the handles that applications hold. The client API
- * beneath is that of {@link io.reprise.broker.ra.jms}.
+ * Outbound connections: the managed connection with its transactions, and the handles that applications hold. They wrap
+ * the client in {@link io.reprise.broker.ra.jms}.
  */
 @NullMarked
 package io.reprise.broker.ra.outbound;

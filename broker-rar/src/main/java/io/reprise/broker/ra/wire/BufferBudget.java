@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The listeners' own limit within the broker's memory budget. When it runs out, the connection that has held the most for the longest
- * is closed, so one client cannot starve the others. Thread-safe.
+ * Limits the listeners' buffers, within the broker's memory budget. When the limit is reached, the slowest connection
+ * is closed, so that one client cannot starve the others. The slowest is the one that has held the most bytes for the
+ * longest. Thread-safe.
  */
 final class BufferBudget {
     private final long limitBytes;
@@ -20,7 +21,10 @@ final class BufferBudget {
         this.limitBytes = limitBytes;
     }
 
-    /** Returns false, and reserves nothing, if there is no room and the caller is the slowest or exceeds the limit alone. */
+    /**
+     * Reserves bytes for a connection, closing slower ones if necessary. Returns false, and reserves nothing, if there
+     * is no room and this connection is the slowest or exceeds the limit by itself.
+     */
     boolean reserve(WireConnection connection, long bytes) {
         List<WireConnection> shed = new ArrayList<>(0);
         boolean reserved = true;

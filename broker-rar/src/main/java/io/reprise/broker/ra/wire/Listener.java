@@ -18,7 +18,7 @@ import java.util.function.BiConsumer;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** One port. While it cannot be opened, an alarm says why. Guarded by the {@link WireServer}. */
+/** One listening port. While it cannot be opened, an alarm reports the reason. Guarded by the {@link WireServer}. */
 final class Listener {
     private static final System.Logger LOG = SafeLogger.of(Listener.class);
 
@@ -75,7 +75,7 @@ final class Listener {
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
-                // A failed write must not discard the outcomes that the client sent before it went away.
+                // A failed write must not discard the settlements that the client sent before it disconnected.
                 .childOption(ChannelOption.AUTO_CLOSE, false)
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override

@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Decides who may connect and who may stay connected. Thread-safe; its methods block. */
+/** Authenticates and authorises new connections, and rechecks open ones. Thread-safe; its methods block. */
 final class Logins {
     private static final Pattern WITH_VPN = Pattern.compile("vpn:([^:]+):(.*)", Pattern.DOTALL);
 
@@ -32,7 +32,7 @@ final class Logins {
         this.serverSuspended = serverSuspended;
     }
 
-    /** Authenticates before it looks for the VPN, so that strangers cannot discover VPN names. */
+    /** Authenticates before it looks up the VPN, so that unauthenticated clients cannot discover VPN names. */
     WireClient login(String name, @Nullable String password, String address) {
         if (suspended) {
             refreshServerState();

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Counts a connection's bytes, and disconnects a peer that does not log in, falls silent or stops reading. */
+/** Counts a connection's bytes, and disconnects a peer that does not log in, stays idle or stops reading. */
 final class SocketWatch extends ChannelDuplexHandler {
     /** Smaller writes are charged together, once they have filled the channel up to its high-water mark. */
     private static final int SMALL_WRITE_BYTES = 16 * 1024;
@@ -146,12 +146,15 @@ final class SocketWatch extends ChannelDuplexHandler {
         context.fireChannelWritabilityChanged();
     }
 
-    /** Whether the socket has stopped taking data, as opposed to the event loop being too busy to offer it. Any thread. */
+    /**
+     * Returns whether the socket has stopped accepting data, as opposed to the event loop being too busy to write.
+     * Thread-safe.
+     */
     boolean isBlocked() {
         return blocked;
     }
 
-    /** The check queues up behind the flush, so a busy event loop delays both. */
+    /** Schedules the check for a blocked socket. It is queued behind the flush, so a busy event loop delays both. */
     private void watchBlock() {
         long flushedBefore = writtenBytes - unsentBytes();
         blockTimer = after(blocked ? BLOCK_CHECK.multipliedBy(20) : BLOCK_CHECK, () -> {

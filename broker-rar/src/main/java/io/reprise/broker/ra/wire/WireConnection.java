@@ -36,7 +36,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One client socket, as its protocol sees it. Methods are for its event loop unless they say otherwise. */
+/**
+ * One client socket, as its protocol sees it. Call the methods on its event loop unless they are marked thread-safe.
+ */
 public final class WireConnection {
     static final String INTERNAL_ERROR = "Internal error; see the server log";
     private static final System.Logger LOG = SafeLogger.of(WireConnection.class);
@@ -92,7 +94,7 @@ public final class WireConnection {
         return context;
     }
 
-    /** Queues a task for the event loop; an exception in it closes the connection. Any thread. */
+    /** Queues a task for the event loop. If the task throws, the connection is closed. Thread-safe. */
     public void execute(Runnable task) {
         try {
             channel.eventLoop().execute(() -> {
@@ -112,7 +114,7 @@ public final class WireConnection {
         calls.add(context.blocking(), work, then, failed);
     }
 
-    /** The same for work without a result, whose failure is only logged. */
+    /** Runs work without a result in the same way. A failure is only logged. */
     public void blocking(Runnable cleanup) {
         blocking(
                 () -> {
@@ -127,8 +129,8 @@ public final class WireConnection {
      * Authenticates the client; reading pauses meanwhile. Neither callback runs if the connection closes first.
      *
      * @param user a user name, {@code vpn:<name>:<user>}, or null
-     * @param refused gets {@code UNAUTHORIZED} for bad credentials and {@code ACCESS_DENIED} or {@code NOT_FOUND} for a VPN that the
-     *     user cannot use; any other code means that the broker is unavailable
+     * @param refused receives {@code UNAUTHORIZED} for bad credentials and {@code ACCESS_DENIED} or {@code NOT_FOUND}
+     *     for a VPN that the user cannot use; any other code means that the broker is unavailable
      */
     public void login(
             @Nullable String user,
@@ -157,7 +159,10 @@ public final class WireConnection {
         return client != null;
     }
 
-    /** Ends the handshake, lists the connection for administrators, and returns the VPN under the client's name. */
+    /**
+     * Ends the handshake, registers the connection for the management API, and returns a view of the VPN that carries
+     * the client id.
+     */
     public VpnSpi opened(String clientId) {
         WireClient admitted = Objects.requireNonNull(client, "The client has not logged in");
         watch.handshakeCompleted();
@@ -177,13 +182,13 @@ public final class WireConnection {
         return admitted.vpn().named(clientId);
     }
 
-    /** Null before the login. Any thread. */
+    /** Returns the client, or null before the login. Thread-safe. */
     @Nullable
     WireClient client() {
         return client;
     }
 
-    /** Disconnects the client when it has been silent for this long; zero for never. */
+    /** Sets how long the client may be idle before it is disconnected. Zero disables the limit. */
     public void idleTimeout(Duration limit) {
         watch.idleTimeout(limit);
     }
@@ -209,7 +214,10 @@ public final class WireConnection {
         }
     }
 
-    /** Charges received bytes until {@link #release} or the close. On false, the caller must disconnect. */
+    /**
+     * Charges received bytes to the buffer budget until {@link #release} or the close. If this returns false, the
+     * caller must disconnect.
+     */
     public boolean reserve(long bytes) {
         inbound.add(bytes);
         inbound.relieve();
@@ -221,7 +229,10 @@ public final class WireConnection {
         context.budget().release(this, bytes);
     }
 
-    /** Counts bytes of the {@link #outbound} account towards the listeners' limit too. On false, the caller must disconnect. */
+    /**
+     * Counts bytes of the {@link #outbound} account towards the listeners' limit too. If this returns false, the caller
+     * must disconnect.
+     */
     public boolean reserveUnread(long bytes) {
         unreadBytes += bytes;
         return !unregistered && context.budget().reserve(this, bytes);
@@ -232,7 +243,7 @@ public final class WireConnection {
         context.budget().release(this, bytes);
     }
 
-    /** The account for data on its way to the client. Any thread. */
+    /** Returns the memory account for outgoing data. Thread-safe. */
     public MemoryAccount outbound() {
         return outbound;
     }
@@ -241,14 +252,20 @@ public final class WireConnection {
         return inbound.slowness() + outbound.slowness();
     }
 
-    /** Any thread. On the event loop, the connection is closed when this returns. */
+    /**
+     * Disconnects the client because the buffer budget is exhausted. Thread-safe. If called on the event loop, the
+     * connection is closed when this returns.
+     */
     public void disconnectOverBudget() {
         String reason = WireKeys.BUFFER_SIZE + " is used up, and this connection is the slowest";
         (outbound.slowness() > inbound.slowness() ? outbound : inbound).shed(reason);
         disconnect(CloseReason.LIMIT_EXCEEDED, reason);
     }
 
-    /** A client that is not reading would not get the reason, and its unsent data must be freed now. */
+    /**
+     * Closes the connection to free memory. A client that is not reading would not receive the reason, and its unsent
+     * data must be freed now.
+     */
     private void shed(String reason) {
         inbound.close();
         outbound.close();
@@ -273,7 +290,7 @@ public final class WireConnection {
         counter.apply(protocolTraffic).add(amount);
     }
 
-    /** Tells the client why and closes the socket. Any thread; only the first call has an effect. */
+    /** Sends the reason to the client and closes the socket. Thread-safe; only the first call has an effect. */
     public void disconnect(CloseReason reason, String detail) {
         if (!channel.eventLoop().inEventLoop()) {
             execute(() -> disconnect(reason, detail));
@@ -293,7 +310,7 @@ public final class WireConnection {
         }
     }
 
-    /** A peer that does not read gets one second. */
+    /** Closes the socket once pending data is written, or after one second if the peer does not read. */
     private void closeAfterFlush() {
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
         Future<?> deadline = channel.eventLoop()
@@ -306,12 +323,12 @@ public final class WireConnection {
         channel.closeFuture().addListener(closed -> deadline.cancel(false));
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     public boolean isOpen() {
         return closeReason == null && channel.isOpen();
     }
 
-    /** The reason given to {@link #disconnect}, or else {@code CONNECTION_LOST}. */
+    /** Returns the reason given to {@link #disconnect}, or otherwise {@code CONNECTION_LOST}. */
     public CloseReason closeReason() {
         return Objects.requireNonNullElse(closeReason, CloseReason.CONNECTION_LOST);
     }

@@ -50,12 +50,12 @@ public final class WireContext {
         return host.clock();
     }
 
-    /** Runs on the event loops, so its tasks must not block. */
+    /** Returns the timer. It runs on the event loops, so its tasks must not block. */
     public ScheduledExecutorService timer() {
         return threads.loops();
     }
 
-    /** The pool for calls that may wait for the database. */
+    /** Returns the pool for calls that may wait for the database. */
     public Executor blocking() {
         return threads.workers();
     }

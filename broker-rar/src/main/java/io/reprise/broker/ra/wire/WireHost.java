@@ -10,7 +10,7 @@ import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 
 /**
- * What the listeners need from the process that runs them.
+ * The services that the listeners need from the process that runs them.
  *
  * @param sslContexts finds a TLS context by name, or throws a {@code BrokerException}
  * @param suspended whether the server currently refuses work; may block
@@ -21,7 +21,9 @@ public record WireHost(
         Function<String, SSLContext> sslContexts,
         BooleanSupplier suspended,
         InstantSource clock) {
-    /** A JVM without an application server. Its only TLS context is {@code default}, the JVM's own. */
+    /**
+     * Returns the host for a JVM without an application server. Its only TLS context is {@code default}, the JVM's own.
+     */
     public static WireHost plain(ThreadFactory threads) {
         return new WireHost(threads, 0, WireHost::jvmContext, () -> false, InstantSource.system());
     }

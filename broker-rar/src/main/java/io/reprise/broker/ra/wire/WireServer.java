@@ -52,7 +52,8 @@ public final class WireServer implements AutoCloseable {
             Map<Protocol, Function<WireContext, WireProtocol>> factories) {
         WireServer server = new WireServer(new WireContext(broker, settings, host), factories);
         if (broker.coordination().isPresent()) {
-            // Behind a load balancer, a request to disconnect may reach another node, where the id must match nothing.
+            // Start at a random id. Behind a load balancer, a request to disconnect may reach another node, where the
+            // id must not match a connection.
             server.lastId.set(ThreadLocalRandom.current().nextLong(FIRST_ID_BOUND));
         }
         try {
@@ -79,14 +80,14 @@ public final class WireServer implements AutoCloseable {
         listener.open();
     }
 
-    /** The first open listener of a protocol. */
+    /** Returns the first open listener of a protocol. */
     public Optional<ListenerView> listener(Protocol protocol) {
         return context.registry().listeners().stream()
                 .filter(listener -> listener.protocol() == protocol)
                 .findFirst();
     }
 
-    /** The port of {@link #listener}, which must be open. */
+    /** Returns the port of {@link #listener}, which must be open. */
     public int port(Protocol protocol) {
         return listener(protocol).orElseThrow().port();
     }

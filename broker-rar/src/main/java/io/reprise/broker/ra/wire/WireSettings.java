@@ -54,7 +54,7 @@ public final class WireSettings {
         }
     }
 
-    /** The enabled listeners, with their configured ports. */
+    /** Returns the enabled listeners, with their configured ports. */
     public List<ListenerView> listeners() {
         return WireKeys.PORTS.stream()
                 .filter(port -> values.get(port.enabled()))
@@ -67,7 +67,7 @@ public final class WireSettings {
         return values.get(WireKeys.SSL_CONTEXT);
     }
 
-    /** Empty if clients must authenticate. */
+    /** Returns the user name for anonymous clients, or an empty string if clients must authenticate. */
     public String anonymousUsername() {
         return values.get(WireKeys.ANONYMOUS_USERNAME);
     }

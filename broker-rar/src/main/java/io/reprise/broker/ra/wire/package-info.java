@@ -1,4 +1,4 @@
-/** What the AMQP and MQTT listeners share: ports, TLS, login, threads and limits. */
+/** Infrastructure that the AMQP and MQTT listeners share: ports, TLS, login, threads and limits. */
 @NullMarked
 package io.reprise.broker.ra.wire;
 

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * What one transaction does in one VPN: the unit that is committed whole or not at all, who put work into it, and how far it is.
+ * An XA transaction branch in one VPN: its work unit, which commits atomically, its participants and its state.
  * Thread-safe; no lock is held while a participant or the engine is called.
  */
 public final class Branch {
@@ -36,7 +36,7 @@ public final class Branch {
         return registry.onePhaseCommits();
     }
 
-    /** The work; filled by one participant at a time while the branch is active. */
+    /** Returns the work unit. One participant at a time adds to it while the branch is active. */
     public WorkUnit unit() {
         return unit;
     }
@@ -45,7 +45,7 @@ public final class Branch {
         return state;
     }
 
-    /** From now on it can only be rolled back; without effect once it is being decided. */
+    /** Marks the branch as rollback-only. Has no effect unless the branch is active. */
     public synchronized void markRollbackOnly() {
         if (state == BranchState.ACTIVE) {
             move(BranchState.ROLLBACK_ONLY);
@@ -53,10 +53,11 @@ public final class Branch {
     }
 
     /**
-     * Ends a branch that its transaction manager has forgotten: one still active comes to nothing, so that whatever comes later finds
-     * it rolled back; one being decided is waited for. Interrupts are kept for after the wait.
+     * Ends a branch that its transaction manager has abandoned. An active branch is rolled back, so that later calls
+     * find it in that state. If a prepare, commit or rollback is in progress, this waits for it, and restores the
+     * interrupt status afterwards.
      *
-     * @return its state now: final, prepared, or prepared perhaps
+     * @return the resulting state: a final one, {@code PREPARED} or {@code PREPARE_UNKNOWN}
      */
     public BranchState conclude() {
         boolean abandoned;
@@ -76,7 +77,7 @@ public final class Branch {
         return result;
     }
 
-    /** Lets a participant in; false if the branch is past taking work. */
+    /** Adds a participant and joins it to this branch. Returns false if the branch no longer accepts work. */
     boolean admit(BranchParticipant participant) {
         synchronized (this) {
             if (state != BranchState.ACTIVE && state != BranchState.ROLLBACK_ONLY) {
@@ -91,9 +92,10 @@ public final class Branch {
     }
 
     /**
-     * Takes the right to decide, if the branch is in one of the given states.
+     * Moves the branch to {@code DECIDING} if it is in one of the given states, which gives the caller the exclusive
+     * right to prepare, commit or roll back.
      *
-     * @return the state it had; if that is none of the given ones nothing has changed
+     * @return the previous state; if it is not one of the given states, nothing has changed
      */
     synchronized BranchState beginDecision(Set<BranchState> from) {
         BranchState before = state;
@@ -103,19 +105,19 @@ public final class Branch {
         return before;
     }
 
-    /** Ends the decision for now: the branch stays to be decided. */
+    /** Leaves {@code DECIDING} for a state in which the branch still awaits its commit or rollback. */
     synchronized void undecided(BranchState next) {
         move(next);
     }
 
-    /** Remembers that the engine was asked to commit it; whether it was before. */
+    /** Records that the engine was asked to commit the branch, and returns whether it had been asked before. */
     synchronized boolean commitTried() {
         boolean before = commitTried;
         commitTried = true;
         return before;
     }
 
-    /** The end, with the engine holding the deliveries. */
+    /** Completes the branch. The engine is responsible for its deliveries. */
     void settle(BranchState end) {
         registry.forget(this);
         synchronized (this) {
@@ -124,7 +126,7 @@ public final class Branch {
         tell(BranchParticipant::settled);
     }
 
-    /** The end, with the deliveries going back by their participants. */
+    /** Completes the branch, and has the participants return its deliveries to their endpoints. */
     void giveUp(BranchState end) {
         registry.forget(this);
         synchronized (this) {
@@ -165,7 +167,10 @@ public final class Branch {
         }
     }
 
-    /** Nothing but the outcome may come out of an XAResource [LOG.md L25]. */
+    /**
+     * Logs a participant's failure instead of throwing it, because an XAResource may report only the outcome [LOG.md
+     * L25].
+     */
     private void tell(BranchParticipant participant, BiConsumer<BranchParticipant, Branch> news) {
         try {
             news.accept(participant, this);

@@ -19,10 +19,13 @@ import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 
 /**
- * Turns what a transaction manager asks into an operation of the engine, and the engine's outcome into what XA allows to say [LOG.md
- * L25]: before the second phase a definite no is {@code XA_RBROLLBACK} and not knowing {@code XAER_RMFAIL}; in the second phase only
- * {@code XAER_RMFAIL}, so that recovery tries again, a heuristic outcome, or success. A branch that the engine has never heard of, or not any more, is
- * {@code XAER_NOTA}: Narayana's recovery takes it for done, which with a durable prepare it is.
+ * Translates a transaction manager's prepare, commit and rollback calls into engine operations, and their outcomes into
+ * XA error codes [LOG.md L25].
+ *
+ * <p>Before the second phase, a rejection is {@code XA_RBROLLBACK} and an unknown outcome is {@code XAER_RMFAIL}. The
+ * second phase ends in success, a heuristic outcome, or {@code XAER_RMFAIL}, so that recovery tries again. A branch
+ * that the engine does not know is {@code XAER_NOTA}. Narayana's recovery treats that as complete, which is correct
+ * because prepares are durable.
  */
 final class BranchDecision {
     private static final Logger LOG = SafeLogger.of(BranchDecision.class);
@@ -33,7 +36,10 @@ final class BranchDecision {
     private final VpnAccess access;
     private final boolean waitsInOutage;
 
-    /** @param waitsInOutage false for recovery, whose scan the server awaits before it stops */
+    /**
+     * @param waitsInOutage whether to wait while the VPN is unavailable; false for recovery, because a stopping server
+     *     waits for the recovery scan
+     */
     BranchDecision(VpnAccess access, boolean waitsInOutage) {
         this.access = access;
         this.waitsInOutage = waitsInOutage;
@@ -98,7 +104,10 @@ final class BranchDecision {
         }
     }
 
-    /** For a branch of an earlier life, or of one that this adapter has forgotten: what the engine says. */
+    /**
+     * Commits a branch that is not in the registry, for example one from before a restart. Returns the engine's
+     * outcome.
+     */
     CommitOutcome commitRecovered(Xid xid) {
         return ask(vpn -> vpn.commitPrepared(xid));
     }
@@ -140,7 +149,10 @@ final class BranchDecision {
         }
     }
 
-    /** If it was prepared after all and this fails, recovery finds it as one without a decision and rolls it back. */
+    /**
+     * Rolls back a branch whose prepare had an unknown outcome. If it was prepared and this fails, recovery finds it
+     * without a commit record and rolls it back.
+     */
     private void rollbackPerhapsPrepared(Branch branch, Xid xid) throws XAException {
         // The prepare has just waited, and a second wait would hold up a stopping server.
         boolean waits = waitsInOutage && !branch.onePhaseCommits().isStopping();
@@ -172,7 +184,10 @@ final class BranchDecision {
         return before;
     }
 
-    /** Not reaching the engine is a definite no; anything thrown once it was asked means not knowing. */
+    /**
+     * Calls the engine. Failing to reach it counts as a rejection. An exception from the call itself makes the outcome
+     * unknown.
+     */
     private CommitOutcome ask(Function<VpnSpi, CommitOutcome> question) {
         VpnSpi vpn;
         try {

@@ -4,10 +4,10 @@ import io.reprise.broker.model.publish.BranchId;
 import javax.transaction.xa.Xid;
 
 /**
- * A branch among those of all VPNs.
+ * Identifies a branch across all VPNs.
  *
- * @param vpnName the resource manager [LOG.md L26]
- * @param id which of its branches
+ * @param vpnName the VPN, which is the resource manager [LOG.md L26]
+ * @param id the branch's id within the VPN
  */
 record BranchName(String vpnName, BranchId id) {
     static BranchName of(String vpnName, Xid xid) {

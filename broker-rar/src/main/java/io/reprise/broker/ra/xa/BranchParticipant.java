@@ -1,23 +1,30 @@
 package io.reprise.broker.ra.xa;
 
 /**
- * Somebody whose work goes into a branch: a delivery to a bean, or a managed connection. Each branch it joined ends in exactly one of
- * {@link #settled} and {@link #returned}, which may come on any thread (after a transaction timeout the reaper's [WILDFLY.md 7]).
+ * A delivery to a message-driven bean, or a managed connection, whose work goes into an XA branch. For each branch that
+ * it joined, exactly one of {@link #settled} and {@link #returned} is called. The call may come from any thread,
+ * including the transaction reaper after a timeout [WILDFLY.md 7].
  */
 public interface BranchParticipant {
     /**
-     * Its work goes into the branch's unit from now on (XA start, also TMJOIN and TMRESUME).
+     * Directs further work into the branch's work unit (XA start, including TMJOIN and TMRESUME).
      *
-     * @throws IllegalStateException if it is joined to another one
+     * @throws IllegalStateException if another branch is joined
      */
     void join(Branch branch);
 
-    /** No more of its work goes into the unit (XA end, also TMSUSPEND); nothing if it is not joined. */
+    /** Stops adding work to the branch (XA end, including TMSUSPEND). Does nothing if no branch is joined. */
     void leave();
 
-    /** The branch is decided and its deliveries are the engine's: stored, or rolled back after a prepare. */
+    /**
+     * Called when the branch was committed, or rolled back after a prepare. The engine is responsible for its
+     * deliveries.
+     */
     void settled(Branch branch);
 
-    /** The branch came to nothing before a prepare, or its outcome is unknown: its deliveries are the participant's to return. */
+    /**
+     * Called when the branch was rolled back before a prepare, or its outcome is unknown. The participant must return
+     * its deliveries to their endpoints.
+     */
     void returned(Branch branch);
 }

@@ -8,8 +8,9 @@ import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The branches of one adapter that are not done, so that every XAResource of a VPN, the recovery's too, means the same branch by the
- * same Xid: a delivery and the sends of its bean join one (isSameRM, TMJOIN). Thread-safe.
+ * Holds the uncompleted branches, so that all XAResources of a VPN, including the one for recovery, resolve an Xid to
+ * the same branch. This lets a delivery and the sends of its message-driven bean share a branch (isSameRM, TMJOIN).
+ * Thread-safe.
  */
 public final class BranchRegistry {
     private final ConcurrentMap<BranchName, Branch> branches = new ConcurrentHashMap<>();
@@ -36,12 +37,12 @@ public final class BranchRegistry {
         return onePhaseCommits;
     }
 
-    /** How many are not done; a number that only grows is a leak. */
+    /** Returns the number of uncompleted branches. Steady growth indicates a leak. */
     public int size() {
         return branches.size();
     }
 
-    /** A new branch, or null if there is one of that Xid. */
+    /** Registers a new branch. Returns null if one with that Xid exists. */
     @Nullable
     Branch create(String vpnName, Xid xid) {
         BranchName id = BranchName.of(vpnName, xid);

@@ -1,25 +1,23 @@
 package io.reprise.broker.ra.xa;
 
-/** The life of a branch in the adapter. What is durable of it is the engine's. */
+/** The in-memory state of a branch in the adapter. The engine keeps the durable state. */
 public enum BranchState {
-    /** Work goes in. */
+    /** The branch accepts work. */
     ACTIVE,
-    /** Work went in, and it may only be rolled back. */
+    /** The branch can only be rolled back. */
     ROLLBACK_ONLY,
-    /** The engine is being asked; nobody else may decide meanwhile. */
+    /** A prepare, commit or rollback is in progress in the engine, and no other may start. */
     DECIDING,
-    /** Durably prepared: only the transaction manager decides. */
+    /** Durably prepared, and waiting for the transaction manager to commit or roll back. */
     PREPARED,
-    /** The prepare's outcome is unknown: to be rolled back. */
+    /** The outcome of the prepare is unknown, so the branch must be rolled back. */
     PREPARE_UNKNOWN,
-    /** Done. */
     COMMITTED,
-    /** Came to nothing. */
     ROLLED_BACK,
-    /** A one-phase commit whose outcome could not be found in time. */
+    /** The outcome could not be determined, for example that of an interrupted one-phase commit. */
     OUTCOME_UNKNOWN;
 
-    /** Whether nothing more can happen to it. */
+    /** Returns whether this is a terminal state. */
     public boolean isFinal() {
         return this == COMMITTED || this == ROLLED_BACK || this == OUTCOME_UNKNOWN;
     }

@@ -4,7 +4,10 @@ import java.nio.ByteBuffer;
 import java.util.UUID;
 import javax.transaction.xa.Xid;
 
-/** The identity of a branch that no transaction manager knows of; never prepared, so never stored. */
+/**
+ * The Xid of a local transaction, which no transaction manager knows. Such a branch is never prepared, so this id is
+ * never stored.
+ */
 public record LocalXid(UUID id) implements Xid {
     private static final int FORMAT = 0x4C4F434C;
 

@@ -7,11 +7,15 @@ import org.jboss.tm.XAResourceWrapper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An XAResource under the name by which the server's recovery finds its resource manager, as the server itself names those of pooled
- * connections, but not those of deliveries. The transaction manager writes the name beside the branch: when a server dies after the
- * branch was committed and before the decision is forgotten, the next one knows by it that the resource manager was asked and has no
- * such branch any more. Without a name it would look for the branch for ever (ARJUNA016037). The only class that needs one of the
- * server's: not to be touched where that is missing. As thread-safe as the resource.
+ * Wraps an XAResource with the JNDI name by which the server's recovery finds its resource manager. The server names
+ * the resources of pooled connections in this way, but not those of deliveries.
+ *
+ * <p>The transaction manager logs the name with the branch. If a server crashes after the branch is committed but
+ * before the log record is removed, the name tells recovery that the resource manager was scanned and no longer has the
+ * branch. Without a name, recovery would search for the branch forever (ARJUNA016037).
+ *
+ * <p>This is the only class that links against a server class, so it must not be loaded where that class is missing. As
+ * thread-safe as the wrapped resource.
  */
 public final class NamedResource implements XAResourceWrapper {
     private static final String PRODUCT = "Reprise";
@@ -19,7 +23,9 @@ public final class NamedResource implements XAResourceWrapper {
     private final XAResource resource;
     private final String jndiName;
 
-    /** @param jndiName of the connection factory that recovery goes by */
+    /**
+     * @param jndiName the JNDI name of the connection factory that recovery uses
+     */
     public NamedResource(XAResource resource, String jndiName) {
         this.resource = resource;
         this.jndiName = jndiName;

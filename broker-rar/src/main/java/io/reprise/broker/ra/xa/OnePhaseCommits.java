@@ -20,9 +20,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each one-phase commit of a broker a ticket, and finds the outcome of an interrupted one [LOG.md L25]. Thread-safe.
+ * Gives each one-phase commit of a broker a {@link CommitTicket}, with which it looks up the outcome if the commit is
+ * interrupted [LOG.md L25]. Thread-safe.
  *
- * <p>Waits are counted in polls, so that the time for which this process was frozen does not use them up.
+ * <p>Waits are counted in polls rather than elapsed time, so that a pause of this process does not use them up.
  */
 public final class OnePhaseCommits {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -38,11 +39,11 @@ public final class OnePhaseCommits {
     private volatile @Nullable TransactionHost host;
 
     /**
-     * @param leastWait for an outcome, however short the transaction's timeout
-     * @param stopWait for an outcome once the server is stopping
+     * @param minWait the minimum wait for an outcome, however short the transaction's timeout
+     * @param stopWait the wait for an outcome once the server is stopping
      */
     record Limits(Duration leastWait, Duration stopWait) {
-        /** Both outlast a failover. */
+        /** Both waits are longer than a failover. */
         static final Limits DEFAULT = new Limits(Duration.ofSeconds(30), Duration.ofSeconds(10));
     }
 
@@ -51,7 +52,7 @@ public final class OnePhaseCommits {
         this.limits = limits;
     }
 
-    /** The first host stays, because it belongs to the adapter that stops last. */
+    /** Sets the host unless one is set. The first host is kept, because it belongs to the adapter that stops last. */
     public synchronized void runIn(TransactionHost server) {
         if (host == null) {
             host = server;
@@ -124,7 +125,10 @@ public final class OnePhaseCommits {
         return answer;
     }
 
-    /** Any other rejection concerns the question, not the commit. A deleted VPN keeps nothing of a commit. */
+    /**
+     * Returns whether the answer determines the commit's outcome. Other rejections mean that the query failed, not the
+     * commit. A deleted VPN keeps no commits.
+     */
     private static boolean isDefinite(CommitOutcome answer) {
         return answer instanceof Stored
                 || BranchDecision.isUnknownBranch(answer)

@@ -16,8 +16,9 @@ import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The branches that recovery lists and decides, of one VPN or of all. A transaction manager takes a branch for done that is not in the list of a
- * resource manager it has reached: if not all VPNs can tell, none does. Thread-safe.
+ * Lists, commits and rolls back prepared branches for XA recovery, in one VPN or in all. A transaction manager treats a
+ * branch as complete if a reachable resource manager does not list it. The whole listing therefore fails if any VPN is
+ * unavailable. Thread-safe.
  */
 final class RecoveredBranches {
     private static final Logger LOG = SafeLogger.of(RecoveredBranches.class);
@@ -25,20 +26,22 @@ final class RecoveredBranches {
     private final VpnAccess home;
     private final boolean ofAllVpns;
 
-    /** @param home the VPN, or the first that is asked */
+    /**
+     * @param primaryVpn the only VPN, or the first one to query
+     */
     RecoveredBranches(VpnAccess home, boolean ofAllVpns) {
         this.home = home;
         this.ofAllVpns = ofAllVpns;
     }
 
-    /** What one VPN is asked for a branch that this adapter has in its hands. */
+    /** Commits or rolls back a branch that is still in this adapter's registry. */
     private interface OfLive {
         void decide(BranchDecision decision, Branch branch, Xid xid) throws XAException;
     }
 
     Xid[] list() throws XAException {
         List<Xid> all = new ArrayList<>(preparedIn(home));
-        // Asked for after the home VPN, which is served only once all VPNs are known.
+        // List the other VPNs afterwards: the primary VPN becomes available only once all VPNs are known.
         for (VpnAccess other : others()) {
             all.addAll(preparedIn(other));
         }
@@ -89,7 +92,7 @@ final class RecoveredBranches {
         return vpns;
     }
 
-    /** {@code XAER_NOTA} only if no VPN has it. */
+    /** Commits or rolls back the branch in the VPN that has it. Throws {@code XAER_NOTA} only if no VPN has it. */
     private void decide(Xid xid, String what, OfLive ofLive, BiFunction<BranchDecision, Xid, CommitOutcome> ofEarlier)
             throws XAException {
         XAException refusal = null;
@@ -130,7 +133,7 @@ final class RecoveredBranches {
         return XaFailure.of(code, BranchName.of(vpn.name(), xid), outcome);
     }
 
-    /** A VPN that doesn't exist has no branches either. */
+    /** Returns whether the branch is unknown to the VPN, or the VPN does not exist. */
     private static boolean isUnknown(CommitOutcome outcome) {
         return BranchDecision.isUnknownBranch(outcome)
                 || outcome instanceof Rejected rejected && rejected.code() == ErrorCode.NOT_FOUND;

@@ -4,7 +4,7 @@ import io.reprise.broker.model.publish.BranchId;
 
 /** The server whose transaction manager drives the branches. Thread-safe. */
 public interface TransactionHost {
-    /** Whether the server is suspending or shutting down. Too slow to ask in every transaction. */
+    /** Returns whether the server is suspending or shutting down. Too slow to call in every transaction. */
     boolean isStopping();
 
     /** Reports a one-phase commit for which the transaction manager is about to record a heuristic outcome. */

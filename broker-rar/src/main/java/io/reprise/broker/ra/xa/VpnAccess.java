@@ -4,28 +4,28 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.spi.VpnSpi;
 import java.util.List;
 
-/** The way to a VPN whose engine may not be there yet, or no more. Thread-safe. */
+/** Provides access to a VPN whose engine may not have started yet, or may have stopped. Thread-safe. */
 public interface VpnAccess {
-    /** The VPN's name; the identity of the resource manager. */
+    /** Returns the VPN's name, which identifies the resource manager. */
     String name();
 
     /**
-     * The VPN.
+     * Returns the VPN.
      *
-     * @throws io.reprise.broker.model.error.BrokerException if the engine or the VPN is not there; then nothing was done
+     * @throws io.reprise.broker.model.error.BrokerException if the engine or the VPN is unavailable
      */
     VpnSpi vpn();
 
-    /** The branches of this broker's adapters that are not done; errors as for the VPN. */
+    /** Returns the uncompleted branches of this broker's adapters. Fails like {@link #vpn}. */
     BranchRegistry branches();
 
-    /** The names of all VPNs of the broker; errors as for the VPN. */
+    /** Returns the names of all VPNs of the broker. Fails like {@link #vpn}. */
     List<String> vpnNames();
 
-    /** The way to another VPN of the same broker, which need not exist. */
+    /** Returns the accessor for another VPN of the same broker, which need not exist. */
     VpnAccess sibling(String vpnName);
 
-    /** Whether the other one leads to the same broker; false if either leads nowhere now. */
+    /** Returns whether both accessors refer to the same broker. Returns false if either broker is unavailable. */
     default boolean isSameBroker(VpnAccess other) {
         try {
             return branches() == other.branches();

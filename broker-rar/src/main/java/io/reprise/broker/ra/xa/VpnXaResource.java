@@ -7,10 +7,13 @@ import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The XAResource of a VPN for one participant, or for none (recovery). What it prepares, commits and rolls back is found by the Xid
- * alone, so any instance of a VPN may decide any branch of it. One by which a whole connection factory is recovered stands for all VPNs
- * then: the server gives recovery one for each connection factory, not for each VPN. Throws XAException only [LOG.md L25]. Transaction timeouts are the
- * transaction manager's. Called by one thread at a time for one branch; the reaper's may roll back while the application's still runs.
+ * The XAResource of a VPN, for one participant or, in recovery, for none. Branches are found by Xid alone, so any
+ * instance for a VPN can prepare, commit or roll back any of its branches. When recovery uses a connection factory's
+ * resource, that resource covers all VPNs, because the server gives recovery one resource per connection factory and
+ * not one per VPN.
+ *
+ * <p>Throws only XAException [LOG.md L25]. The transaction manager enforces transaction timeouts. One thread at a time
+ * calls it for a branch, except that the transaction reaper may roll back while the application's thread still runs.
  */
 public final class VpnXaResource implements XAResource {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
@@ -20,7 +23,7 @@ public final class VpnXaResource implements XAResource {
     private final BranchDecision decision;
     private final RecoveredBranches ofThisVpn;
     private final RecoveredBranches listed;
-    /** Once it has listed branches it decides those it has listed. */
+    /** Set by the first recovery scan. From then on, commit and rollback cover the same VPNs as the scan. */
     private volatile boolean recovering;
 
     private volatile @Nullable BranchRegistry registry;
@@ -34,12 +37,15 @@ public final class VpnXaResource implements XAResource {
         this.listed = new RecoveredBranches(access, participant != null);
     }
 
-    /** One that takes part; asked by recovery, it lists and decides the branches of all VPNs. */
+    /** Creates the resource for a participant. If recovery uses it, it lists and completes the branches of all VPNs. */
     public static VpnXaResource of(VpnAccess access, BranchParticipant participant) {
         return new VpnXaResource(access, participant);
     }
 
-    /** One that decides and lists this VPN's branches but takes part in none; it holds nothing, so scans leak nothing. */
+    /**
+     * Creates a resource that lists and completes this VPN's branches but cannot be enlisted. It holds no resources, so
+     * scans leak nothing.
+     */
     public static VpnXaResource forRecovery(VpnAccess access) {
         return new VpnXaResource(access, null);
     }
@@ -108,7 +114,7 @@ public final class VpnXaResource implements XAResource {
         earlier().forget(xid);
     }
 
-    /** All of them with the first call of a scan; a scan is not more than that. */
+    /** Returns all prepared branches in the first call of a scan, and none in later calls. */
     @Override
     public Xid[] recover(int flags) throws XAException {
         if ((flags & TMSTARTRSCAN) == 0) {
@@ -127,8 +133,9 @@ public final class VpnXaResource implements XAResource {
     }
 
     /**
-     * The resource manager is a VPN of this adapter [LOG.md L26]; foreign resources are asked about too [WILDFLY.md 9], and ours wrapped by the
-     * server. What lists one VPN is not what lists all: recovery would take the shorter list for the newer one.
+     * Returns whether both resources belong to the same VPN of the same broker [LOG.md L26]. The argument may be a
+     * foreign resource [WILDFLY.md 9], or one that the server has wrapped. A resource that lists one VPN differs from
+     * one that lists all, because recovery would otherwise treat the shorter list as the newer one.
      */
     @Override
     public boolean isSameRM(XAResource other) {
@@ -159,7 +166,7 @@ public final class VpnXaResource implements XAResource {
         return registry().find(access.name(), xid);
     }
 
-    /** Once known it stays so, also for a delivery that outlives its adapter. */
+    /** Returns the registry, which is cached so that a delivery that outlives its adapter can still use it. */
     private BranchRegistry registry() throws XAException {
         BranchRegistry known = registry;
         if (known == null) {

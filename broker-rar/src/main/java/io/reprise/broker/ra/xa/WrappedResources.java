@@ -9,14 +9,15 @@ import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Servers wrap the XAResources of pooled connections (IronJacamar in {@code org.jboss.tm.XAResourceWrapper}), but not those of
- * deliveries. The wrapper's {@code getResource()} is called by name: the adapter links against no class of the server.
+ * Unwraps XAResources. Servers wrap those of pooled connections (IronJacamar uses {@code
+ * org.jboss.tm.XAResourceWrapper}), but not those of deliveries. The wrapper's {@code getResource()} is called by
+ * reflection, so that this class does not link against the server.
  */
 final class WrappedResources {
     private static final Logger LOG = SafeLogger.of(WrappedResources.class);
     private static final int MAX_WRAPPERS = 5;
 
-    /** How a class tells what it wraps; looked up once for each class, gone with it. */
+    /** Caches each class's {@code getResource} method, without keeping the class from being unloaded. */
     private static final ClassValue<Optional<Method>> UNWRAPPING = new ClassValue<>() {
         @Override
         protected Optional<Method> computeValue(Class<?> type) {
@@ -26,7 +27,7 @@ final class WrappedResources {
 
     private WrappedResources() {}
 
-    /** The resource itself if it wraps none. */
+    /** Returns the innermost wrapped resource, or the argument if it is not a wrapper. */
     static @Nullable XAResource innermost(@Nullable XAResource resource) {
         XAResource current = resource;
         for (int depth = 0; current != null && depth < MAX_WRAPPERS; depth++) {

@@ -7,8 +7,8 @@ import javax.transaction.xa.XAException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one exception that an XAResource may throw, with a cause that says what happened: Narayana takes a RuntimeException out of a
- * one-phase commit for a commit [LOG.md L25].
+ * Creates XAExceptions with a descriptive message and cause. An XAResource must throw nothing else, because Narayana
+ * treats a RuntimeException from a one-phase commit as a successful commit [LOG.md L25].
  */
 final class XaFailure {
     private XaFailure() {}
@@ -42,7 +42,7 @@ final class XaFailure {
         };
     }
 
-    /** Said again at each of recovery's scans: no stack trace, whose place is always the same. */
+    /** Creates an exception without a stack trace, for failures that repeat at every recovery scan. */
     static XAException quietly(int code, String text, RuntimeException cause) {
         XAException result = new WithoutTrace(text + ": " + cause.getMessage());
         result.errorCode = code;

@@ -1,6 +1,6 @@
 /**
- * Transaction branches: the XAResource of a VPN that <em>is</em> the settlement of what a bean received and sent, and the registry
- * by which two of them share one branch.
+ * XA transaction branches: the XAResource of a VPN, which commits a bean's acknowledgements and sends, and the registry
+ * through which several resources share one branch.
  */
 @NullMarked
 package io.reprise.broker.ra.xa;

@@ -56,14 +56,14 @@ import java.time.InstantSource;
 import java.util.Set;
 
 /**
- * Every resource under {@code /reprise}. Resources are stateless and made here, once, with what they need: they run the same in the
- * server and in a test without one.
+ * The JAX-RS application under {@code /reprise}. Its resources are stateless and are created here once, so they run the
+ * same way in the server and in tests without one.
  */
 @ApplicationPath("/")
 public final class RepriseApplication extends Application {
     private final Set<Object> singletons;
 
-    /** As the server makes it. */
+    /** The constructor that the server calls. */
     public RepriseApplication() {
         this(new JndiBrokerSource(), InstantSource.system());
         EngineResource.inject(singletons);
@@ -122,7 +122,7 @@ public final class RepriseApplication extends Application {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // the only way to hand over objects made with constructor arguments
+    @SuppressWarnings("deprecation") // the only way to register instances that have constructor arguments
     public Set<Object> getSingletons() {
         return singletons;
     }

@@ -1,4 +1,4 @@
-/** What the server runs: every resource, put together once. */
+/** The JAX-RS application, which registers all resources. */
 @NullMarked
 package io.reprise.broker.web.application;
 

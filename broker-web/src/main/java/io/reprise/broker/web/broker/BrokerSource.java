@@ -2,13 +2,13 @@ package io.reprise.broker.web.broker;
 
 import io.reprise.broker.model.spi.BrokerSpi;
 
-/** Where the resources get the broker from, anew for each request. Thread-safe. */
+/** Supplies the broker to resources, which call it for each request. Thread-safe. */
 @FunctionalInterface
 public interface BrokerSource {
     /**
-     * The broker.
+     * Returns the broker.
      *
-     * @throws io.reprise.broker.model.error.BrokerException VPN_DOWN while there is none
+     * @throws io.reprise.broker.model.error.BrokerException VPN_DOWN while the broker is not running
      */
     BrokerSpi broker();
 }

@@ -28,7 +28,7 @@ public class EngineResource {
     @EJB(lookup = EngineLocator.JNDI_NAME)
     private EngineLocator lifecycle;
 
-    /** Returns the broker, for operations that belong to none of the three features. */
+    /** Returns the broker, for operations that belong to none of the three singletons. */
     protected final BrokerSpi broker() {
         return lifecycle.engine();
     }

@@ -9,12 +9,12 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
 /**
- * Finds the broker through the engine's start-up bean. Nothing is kept: before the engine has started, while it stops and after
- * a failed start the answer is 503, and the next request looks again [WILDFLY.md 16].
+ * Looks up the broker through the engine's start-up bean, without caching it. Before the engine has started, while it
+ * stops and after a failed start, requests get status 503, and the next request repeats the lookup [WILDFLY.md 16].
  */
 public final class JndiBrokerSource implements BrokerSource {
     @Override
-    @SuppressWarnings("BanJNDI") // a constant name in the server's own naming
+    @SuppressWarnings("BanJNDI") // a constant name in the server's local JNDI tree
     public BrokerSpi broker() {
         try {
             EngineLocator locator = InitialContext.doLookup(EngineLocator.JNDI_NAME);

@@ -11,7 +11,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 
 /** The web module's own thread pools. First listener in {@code web.xml}, so that it starts before and stops after their users. */
-@SuppressWarnings("NullAway.Init") // the container injects before it calls
+@SuppressWarnings("NullAway.Init") // injected by the container before any call
 public final class WebThreads implements ServletContextListener {
     @Resource
     private ManagedThreadFactory factory;

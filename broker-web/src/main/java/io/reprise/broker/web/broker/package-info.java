@@ -1,4 +1,4 @@
-/** How HTTP reaches the broker. */
+/** The web module's access to the broker and to server services. */
 @NullMarked
 package io.reprise.broker.web.broker;
 

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What an attribute of an event may be [CloudEvents 1.0.2 §3]. Stateless. */
+/** Validates the attributes of a CloudEvent [CloudEvents 1.0.2 §3]. Stateless. */
 final class AttributeRule {
     static final String NAMES = "names of a–z and 0–9, except 'data'";
 
@@ -18,7 +18,7 @@ final class AttributeRule {
 
     private AttributeRule() {}
 
-    /** What would be allowed, if the attribute is not. */
+    /** Returns a description of the allowed names or values if the attribute is invalid, and otherwise empty. */
     static Optional<String> broken(String name, String value) {
         if (!NAME.matcher(name).matches() || name.equals("data")) {
             return Optional.of(NAMES);
@@ -64,7 +64,7 @@ final class AttributeRule {
         }
     }
 
-    /** Whether no half of a character stands alone: such a text has no UTF-8. */
+    /** Returns whether the text has no unpaired surrogates, which cannot be encoded in UTF-8. */
     private static boolean isWhole(String value) {
         return value.codePoints()
                 .noneMatch(point -> point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE);

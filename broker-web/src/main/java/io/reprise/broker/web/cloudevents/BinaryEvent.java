@@ -13,22 +13,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An event in binary mode: its attributes are headers {@code ce-<name>}, its data is the body [CloudEvents HTTP binding 1.0.2 §3.1].
- * Stateless.
+ * Reads and writes CloudEvents in binary mode, where the attributes are {@code ce-<name>} headers and the data is the
+ * body [CloudEvents HTTP binding 1.0.2 §3.1]. Stateless.
  */
 public final class BinaryEvent {
-    /** What the headers' names begin with. */
+    /** The prefix of the attribute headers. */
     public static final String HEADER_PREFIX = "ce-";
 
     private BinaryEvent() {}
 
-    /** The event; empty if there is no such header at all. */
+    /** Reads the event. Returns empty if the request has no {@code ce-} header. */
     public static Optional<CloudEvent> read(MultivaluedMap<String, String> headers, Problems problems) {
         EventReading event = readHeaders(headers, problems);
         return event.isEmpty() ? Optional.empty() : Optional.of(event.end());
     }
 
-    /** Those attributes that headers name, be it all or a few. */
+    /** Returns the attributes in the headers, without requiring a complete event. */
     public static Map<String, String> attributes(MultivaluedMap<String, String> headers, Problems problems) {
         return readHeaders(headers, problems).attributes();
     }
@@ -57,7 +57,7 @@ public final class BinaryEvent {
         }
     }
 
-    /** Quotation marks around it are not part of it, and it is percent-encoded once [§3.1.3.2]. */
+    /** Removes surrounding quotation marks and percent-decodes the value once [§3.1.3.2]. */
     private static Optional<String> decoded(String header, String text, Problems problems) {
         boolean quoted = text.length() > 1 && text.startsWith("\"") && text.endsWith("\"");
         String plain = quoted ? text.substring(1, text.length() - 1).replaceAll("\\\\(.)", "$1") : text;
@@ -81,7 +81,10 @@ public final class BinaryEvent {
         }
     }
 
-    /** The value as a header has it [§3.1.3.2]: what is not printable ASCII, a space, a quotation mark and a percent sign are encoded. */
+    /**
+     * Encodes a value for a header [§3.1.3.2]. Spaces, quotation marks, percent signs and all bytes outside printable
+     * ASCII are percent-encoded.
+     */
     public static String encoded(String value) {
         StringBuilder text = new StringBuilder(value.length());
         for (byte octet : value.getBytes(StandardCharsets.UTF_8)) {

@@ -8,26 +8,27 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The context attributes of an event [CloudEvents 1.0.2 §2], all but {@code datacontenttype}, which is the message's content type; its
- * data is the message's body. On a message each is a text property {@code cloudEvents_<name>}, which selectors may name: the form
- * of the AMQP binding for Jakarta Messaging clients. The same event is the same message however it came. Immutable.
+ * The context attributes of a CloudEvent [CloudEvents 1.0.2 §2]. {@code datacontenttype} is omitted, because it is the
+ * message's content type, and the event's data is the message's body. Each attribute is stored as the text property
+ * {@code cloudEvents_<name>}, which selectors can use; this is the AMQP binding's form for Jakarta Messaging clients.
+ * An event yields the same message in binary and structured mode. Immutable.
  *
- * @param attributes by name, in the order given; each of them legal
+ * @param attributes the valid attributes by name, in the order given
  */
 public record CloudEvent(Map<String, String> attributes) {
-    /** What the properties' names begin with. */
+    /** The prefix of the attribute properties. */
     public static final String PROPERTY_PREFIX = "cloudEvents_";
 
     static final String SPEC_VERSION = "specversion";
     static final String CONTENT_TYPE = "datacontenttype";
     static final List<String> REQUIRED = List.of(SPEC_VERSION, "id", "source", "type");
 
-    /** Puts it into the message. */
+    /** Sets the attributes as properties of the message. */
     public void applyTo(MessageBuilder message) {
         attributes.forEach((name, value) -> message.property(PROPERTY_PREFIX + name, value));
     }
 
-    /** The event that a message is, whoever sent it; empty if it is none, or not a legal one. */
+    /** Reads the event from a message sent over any protocol. Returns empty if the message is not a valid event. */
     public static Optional<CloudEvent> of(Message message) {
         Map<String, String> found = new LinkedHashMap<>();
         message.properties().forEach((name, value) -> {

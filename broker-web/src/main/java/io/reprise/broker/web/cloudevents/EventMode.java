@@ -5,14 +5,17 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.Locale;
 
-/** Whether a request carries an event in structured mode [CloudEvents HTTP binding 1.0.2 §3]. Stateless. */
+/** Detects requests that carry a CloudEvent in structured mode [CloudEvents HTTP binding 1.0.2 §3]. Stateless. */
 public final class EventMode {
-    /** The one format of structured events that is taken. */
+    /** The only supported format of structured events. */
     public static final String STRUCTURED_TYPE = "application/cloudevents+json";
 
     private EventMode() {}
 
-    /** By its content type; batches and other formats are none that is taken. */
+    /**
+     * Returns whether the content type is {@link #STRUCTURED_TYPE} in UTF-8. Batches and other formats are not
+     * supported.
+     */
     public static boolean isStructured(MultivaluedMap<String, String> headers) {
         String type = headers.getFirst(HttpHeaders.CONTENT_TYPE);
         if (type == null) {

@@ -6,16 +6,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** Gathers an event's attributes as a request gives them; what is wrong goes to the problems. One thread. */
+/**
+ * Collects and validates the attributes of a CloudEvent in a request, and adds errors to a {@link Problems}. Not
+ * thread-safe.
+ */
 final class EventReading {
     private final UnaryOperator<String> label;
     private final Problems problems;
     private final Map<String, String> attributes = new LinkedHashMap<>();
 
     /**
-     * Begins with none.
-     *
-     * @param label what people call the attribute of a name, for instance the header
+     * @param label maps an attribute name to its name in error messages, such as the header's name
      */
     EventReading(UnaryOperator<String> label, Problems problems) {
         this.label = label;
@@ -44,7 +45,7 @@ final class EventReading {
         return attributes;
     }
 
-    /** The event, legal if there are no problems. */
+    /** Checks the required attributes and returns the event, which is valid if no problems were recorded. */
     CloudEvent end() {
         for (String name : CloudEvent.REQUIRED) {
             if (!attributes.containsKey(name)) {

@@ -20,11 +20,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event in structured mode: one JSON object holds attributes and data [CloudEvents JSON format 1.0.2]. Immutable.
+ * A CloudEvent in structured mode, where one JSON object holds the attributes and the data [CloudEvents JSON format
+ * 1.0.2]. Immutable.
  *
- * @param event its attributes
- * @param dataType the type of its data, {@code application/json} if it has data and names none
- * @param data its data as the message's body; empty if it has none
+ * @param event the attributes
+ * @param dataType the type of the data; {@code application/json} if the event has data but names no type
+ * @param data the data, which becomes the message's body; empty if there is none
  */
 public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] data) {
     private static final String DATA = "data";
@@ -32,9 +33,9 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
     private static final String JSON = "application/json";
 
     /**
-     * Takes it apart; what is wrong with it goes to {@code problems}.
+     * Parses an event, and adds validation errors to {@code problems}.
      *
-     * @throws BrokerException PARSE_ERROR if the body is no JSON object
+     * @throws BrokerException PARSE_ERROR if the body is not a JSON object
      */
     public static StructuredEvent read(byte[] body, Problems problems) {
         JsonObject json = JsonText.parseObject(body);
@@ -55,7 +56,7 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
 
     private static void readMember(String name, JsonValue value, EventReading event) {
         if (name.equals(DATA) || name.equals(DATA_BASE64) || value.getValueType() == JsonValue.ValueType.NULL) {
-            return; // null is an attribute that is not there
+            return; // A null value means that the attribute is absent.
         }
         if (name.equals(CloudEvent.CONTENT_TYPE)) {
             if (!(value instanceof JsonString)) {
@@ -71,7 +72,7 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
         }
     }
 
-    /** The canonical text of an attribute's value; null if it can't be one [§2.2]. */
+    /** Returns the canonical text of an attribute value, or null if the value has an invalid type [§2.2]. */
     private static @Nullable String text(JsonValue value) {
         return switch (value.getValueType()) {
             case STRING -> ((JsonString) value).getString();
@@ -109,15 +110,15 @@ public record StructuredEvent(CloudEvent event, PayloadType dataType, byte[] dat
         return new byte[0];
     }
 
-    /** Puts attributes and data into the message. */
+    /** Sets the attributes and the data on the message. */
     public void applyTo(MessageBuilder message) {
         event.applyTo(message);
         dataType.putInto(message, data);
     }
 
     /**
-     * An event that a message is, in structured mode. Data that is JSON by its type but not by itself is given as bytes, as everything
-     * that is no text.
+     * Converts a message to a structured-mode event. Binary data is written as Base64, and so is text that has a JSON
+     * content type but is not valid JSON.
      */
     public static Map<String, Object> write(CloudEvent event, Message message) {
         Map<String, Object> json = new LinkedHashMap<>(event.attributes());

@@ -1,4 +1,6 @@
-/** CloudEvents 1.0 between HTTP and messages, binary and structured (spec 5.2). */
+/**
+ * Converts between messages and CloudEvents 1.0 over HTTP, in binary and structured mode. See docs/http-messaging.md.
+ */
 @NullMarked
 package io.reprise.broker.web.cloudevents;
 

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A resource's method that goes by {@code If-Match} and {@code If-None-Match}, with {@link Preconditions}. A call of any other that has
- * one is refused by {@link ConditionalHeaders}.
+ * Marks a resource method that evaluates {@code If-Match} and {@code If-None-Match} with {@link Preconditions}. {@link
+ * ConditionalHeaders} rejects these headers on all other methods.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

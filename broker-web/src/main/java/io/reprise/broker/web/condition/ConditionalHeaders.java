@@ -12,13 +12,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * No condition of a call is passed over: what is none is refused, and every one where there is nothing to hold it against (spec 5.1).
- * Stateless.
+ * Ensures that no conditional header is silently ignored. Rejects malformed ones, and any that is sent to a method
+ * without {@link Conditional}. Stateless.
  */
 public final class ConditionalHeaders implements ContainerRequestFilter {
     private static final List<String> HEADERS = List.of(HttpHeaders.IF_MATCH, HttpHeaders.IF_NONE_MATCH);
 
-    /** Of the request of the thread that calls. */
+    /** A proxy for the calling thread's request. */
     @Context
     private @Nullable ResourceInfo resource;
 

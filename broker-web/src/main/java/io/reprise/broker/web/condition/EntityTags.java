@@ -9,10 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The versions that {@code If-Match} or {@code If-None-Match} names [RFC 9110 §13.1.1, §13.1.2]. Immutable.
+ * The entity tags in an {@code If-Match} or {@code If-None-Match} header [RFC 9110 §13.1.1, §13.1.2]. Immutable.
  *
- * @param any {@code *}: whatever version there is
- * @param tags these; empty with {@code any}
+ * @param any whether the header is {@code *}, which matches any version
+ * @param tags the listed tags; empty if {@code any} is set
  */
 record EntityTags(boolean any, List<EntityTag> tags) {
     private static final String ALLOWED = "*, or ETags joined by commas: \"…\" or W/\"…\"";
@@ -21,10 +21,10 @@ record EntityTags(boolean any, List<EntityTag> tags) {
             Pattern.compile("[ \t]*((W/)?\"([\\x21\\x23-\\x7E\\x80-\\xFF]*)\")?[ \t]*(,|$)");
 
     /**
-     * Reads what a request has.
+     * Parses a header.
      *
-     * @param lines the header's, of which there may be several: they are one list [RFC 9110 §5.3]
-     * @throws BrokerException INVALID_PARAMETER if it is no such list, or an empty one
+     * @param lines the header's field lines, which together form one list [RFC 9110 §5.3]
+     * @throws BrokerException INVALID_PARAMETER if the list is malformed or empty
      */
     static EntityTags parse(String header, List<String> lines) {
         String value = String.join(", ", lines);
@@ -52,17 +52,19 @@ record EntityTags(boolean any, List<EntityTag> tags) {
                 ErrorCode.INVALID_PARAMETER, "header " + header, value.isBlank() ? "empty" : value, ALLOWED);
     }
 
-    /** Whether a version is among them; a weak tag stands for none for certain [RFC 9110 §8.8.3.2]. */
+    /**
+     * Returns whether the version matches by strong comparison, in which a weak tag never matches [RFC 9110 §8.8.3.2].
+     */
     boolean matchStrongly(EntityTag version) {
         return any || tags.contains(new EntityTag(version.getValue()));
     }
 
-    /** Whether a version, or one that is as good, is among them [RFC 9110 §8.8.3.2]. */
+    /** Returns whether the version matches by weak comparison [RFC 9110 §8.8.3.2]. */
     boolean matchWeakly(EntityTag version) {
         return any || tags.stream().anyMatch(tag -> tag.getValue().equals(version.getValue()));
     }
 
-    /** As the header has it. */
+    /** Returns the tags in header syntax. */
     String text() {
         return any
                 ? "*"

@@ -3,7 +3,10 @@ package io.reprise.broker.web.condition;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 
-/** The caller's conditions do not hold: trying again makes it no better, unlike being outrun by another change. */
+/**
+ * Thrown when a request's preconditions do not hold. Unlike a conflict with a concurrent change, this cannot be fixed
+ * by retrying.
+ */
 public final class PreconditionFailed extends BrokerException {
     private static final long serialVersionUID = 1L;
 

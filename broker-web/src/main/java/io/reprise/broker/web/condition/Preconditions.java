@@ -9,8 +9,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a caller says of the version that it means, by {@code If-Match} and {@code If-None-Match}, both of which must hold [RFC 9110
- * §13.2.2] (spec 5.1). An object's {@code ETag} is its version; what has none exists or not, which {@code *} alone asks. Immutable.
+ * Evaluates a request's {@code If-Match} and {@code If-None-Match} headers, both of which must hold [RFC 9110 §13.2.2].
+ * An object's {@code ETag} is its version. An object without a version matches only {@code *}, which tests whether it
+ * exists. Immutable.
  */
 public final class Preconditions {
     private final Optional<EntityTags> ifMatch;
@@ -18,10 +19,10 @@ public final class Preconditions {
     private final String subject;
 
     /**
-     * The conditions of a call.
+     * Reads the conditions of a request.
      *
-     * @param subject the object, for people
-     * @throws BrokerException INVALID_PARAMETER if they are malformed
+     * @param objectDescription names the object in error messages
+     * @throws BrokerException INVALID_PARAMETER if a header is malformed
      */
     public Preconditions(HttpHeaders headers, String subject) {
         this.ifMatch = tags(headers, HttpHeaders.IF_MATCH);
@@ -38,26 +39,26 @@ public final class Preconditions {
         return new EntityTag(Long.toString(version));
     }
 
-    /** Whether there are any. */
+    /** Returns whether the request has any conditions. */
     public boolean given() {
         return ifMatch.isPresent() || ifNoneMatch.isPresent();
     }
 
-    /** {@link #unchanged(EntityTag)} of a version. */
+    /** Like {@link #notModifiedResponse(EntityTag)}, for a version number. */
     public @Nullable Response unchanged(long version) {
         return unchanged(tag(version));
     }
 
     /**
-     * Whether a reader has this version already: then the answer to give.
+     * Returns a 304 response if the client already has this version, and otherwise null.
      *
-     * @throws BrokerException VERSION_CONFLICT if it asks for another
+     * @throws BrokerException VERSION_CONFLICT if {@code If-Match} names another version
      */
     public @Nullable Response unchanged(EntityTag version) {
         return unchanged(Optional.of(version));
     }
 
-    /** The same for what has no version. */
+    /** Like {@link #notModifiedResponse(EntityTag)}, for an object without a version. */
     public @Nullable Response unchangedUnversioned() {
         return unchanged(Optional.empty());
     }
@@ -70,7 +71,7 @@ public final class Preconditions {
     }
 
     /**
-     * Refuses a change of a version that the caller does not mean.
+     * Rejects a change unless the conditions hold for the current version.
      *
      * @throws BrokerException VERSION_CONFLICT
      */
@@ -78,12 +79,12 @@ public final class Preconditions {
         require(tag(version));
     }
 
-    /** The same of another {@code ETag}. */
+    /** Like {@link #require(long)}, for any {@code ETag}. */
     public void require(EntityTag version) {
         require(Optional.of(version));
     }
 
-    /** The same for what exists and never changes. */
+    /** Like {@link #require(long)}, for an existing object without a version. */
     public void requireUnversioned() {
         require(Optional.empty());
     }
@@ -96,7 +97,7 @@ public final class Preconditions {
     }
 
     /**
-     * Refuses to create what the caller believes to exist.
+     * Rejects the creation of an object if the request has {@code If-Match}, and so expects it to exist.
      *
      * @throws BrokerException VERSION_CONFLICT
      */

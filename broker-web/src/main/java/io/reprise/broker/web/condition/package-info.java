@@ -1,4 +1,4 @@
-/** What a call says of the version of an object that it means [RFC 9110 §13] (spec 5.1). */
+/** Conditional requests with {@code If-Match} and {@code If-None-Match} [RFC 9110 §13]. */
 @NullMarked
 package io.reprise.broker.web.condition;
 

@@ -15,7 +15,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A sign-in, kept in the HTTP session beside the identity that the server caches there. */
+/** A console login, stored in the HTTP session beside the identity that the server caches there. */
 record ConsoleSession(String username, List<String> roles, String csrfToken, Instant expiry) implements Serializable {
     static final String TOKEN_HEADER = "X-CSRF-Token";
 

@@ -37,8 +37,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * All that is configured, of every VPN or of one, as one document (spec 5.3). GET answers with the document itself, which PUT takes:
- * planned as a whole, and done only if nothing is wrong with any of it.
+ * Exports and imports the configuration of one VPN or of all as a single document; see docs/definitions.md. GET returns
+ * the document in the form that PUT accepts. An import is planned as a whole, and applied only if no part of it has a
+ * problem.
  */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
@@ -98,7 +99,7 @@ public final class DefinitionsResource extends EngineResource {
                 new SempCall(request.getMethod(), uri), conditions(headers), json, document -> {}, BrokerSpi::vpnNames);
     }
 
-    /** The document has this VPN and no other; if there is none it is made. */
+    /** Imports a document that contains exactly this VPN. The VPN is created if it does not exist. */
     @PUT
     @Path(OF_VPN)
     @Conditional
@@ -128,7 +129,10 @@ public final class DefinitionsResource extends EngineResource {
         }
     }
 
-    /** What the document is imported on top of: of these VPNs those that are there; empty if the caller says nothing of it. */
+    /**
+     * Checks the preconditions and returns the current definitions of those VPNs that exist. The import requires them
+     * to be unchanged. Returns empty if the request has no preconditions.
+     */
     private static Optional<Definitions> expected(Preconditions conditions, BrokerSpi broker, List<String> vpns) {
         if (!conditions.given()) {
             return Optional.empty();
@@ -144,7 +148,9 @@ public final class DefinitionsResource extends EngineResource {
         return Optional.of(now);
     }
 
-    /** @param vpns that the document replaces the definitions of */
+    /**
+     * @param vpns returns the VPNs whose definitions the document replaces
+     */
     private Response imported(
             SempCall call,
             Preconditions conditions,

@@ -16,18 +16,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Documents and plans of imports as JSON. Stateless. */
+/** Writes definitions documents and import plans as JSON. Stateless. */
 final class DefinitionsText {
     private static final int TAG_BYTES = 16;
 
     private DefinitionsText() {}
 
-    /** The document: of the same definitions always the same bytes. */
+    /** Returns the document. Equal definitions always produce the same bytes. */
     static byte[] document(Definitions definitions) {
         return JsonText.writeLines(DefinitionsWriter.toMap(definitions));
     }
 
-    /** Differs where documents do. */
+    /** Returns the ETag, which is a hash of the document. */
     static EntityTag tag(byte[] document) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(document);
@@ -37,7 +37,7 @@ final class DefinitionsText {
         }
     }
 
-    /** What an import did, or would do. */
+    /** Returns the changes that an import made or, in a dry run, would make. */
     static Map<String, Object> plan(ImportPlan plan) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("applied", plan.applied());

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** How a caller wants a document imported, from the query. Immutable. */
+/** The options of an import, from the query string. Immutable. */
 record ImportQuery(boolean dryRun, boolean prune, boolean pruneMessages, OnConflict onConflict) {
     private static final String DRY_RUN = "dryRun";
     private static final String PRUNE = "prune";
@@ -20,7 +20,7 @@ record ImportQuery(boolean dryRun, boolean prune, boolean pruneMessages, OnConfl
     private static final String ON_CONFLICT = "onConflict";
     private static final Set<String> KNOWN = Set.of(DRY_RUN, PRUNE, PRUNE_MESSAGES, ON_CONFLICT);
 
-    /** Reads it; what is wrong with it goes to {@code problems}. */
+    /** Parses the query, and adds errors to {@code problems}. */
     static ImportQuery read(MultivaluedMap<String, String> given, Problems problems) {
         QueryParameters parameters = QueryParameters.read(given, KNOWN, problems);
         ImportQuery query = new ImportQuery(
@@ -55,7 +55,9 @@ record ImportQuery(boolean dryRun, boolean prune, boolean pruneMessages, OnConfl
         return known.orElse(OnConflict.FAIL);
     }
 
-    /** @param expected what there must still be */
+    /**
+     * @param expected the definitions that must still be current when the import is applied
+     */
     ImportOptions options(Optional<Definitions> expected) {
         return new ImportOptions(dryRun, prune, pruneMessages, onConflict, expected);
     }

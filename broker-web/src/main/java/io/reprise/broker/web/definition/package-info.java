@@ -1,4 +1,4 @@
-/** Definitions over HTTP: all that is configured as one document, exported and imported (spec 5.3). */
+/** Export and import of the broker's configuration as one document over HTTP. See docs/definitions.md. */
 @NullMarked
 package io.reprise.broker.web.definition;
 

@@ -7,7 +7,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import java.util.UUID;
 
-/** Answers a fault of ours: the log gets the cause under a number, the caller the number alone. */
+/** Handles unexpected exceptions. The cause is logged with an incident id, and the response contains only that id. */
 public final class AnyExceptionMapper extends ErrorMapper implements ExceptionMapper<Throwable> {
     private static final System.Logger LOG = SafeLogger.of(AnyExceptionMapper.class);
 

@@ -11,8 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The body of every error: SEMP's envelope under {@code /SEMP/}, an RFC 9457 problem document elsewhere (spec 5.1). Never a stack
- * trace. Stateless.
+ * Builds error responses: a SEMP envelope under {@code /SEMP/}, and an RFC 9457 problem document elsewhere. They never
+ * contain a stack trace. Stateless.
  */
 public final class ErrorAnswers {
     /** The media type of a problem document [RFC 9457 §3]. */
@@ -23,13 +23,13 @@ public final class ErrorAnswers {
 
     private ErrorAnswers() {}
 
-    /** The answer with the status that the catalogue has for such a path. */
+    /** Builds a response with the error code's HTTP status, which may differ for SEMP paths. */
     public static Response of(ErrorCode code, String text, String method, UriInfo uri) {
         int status = isSemp(uri.getPath()) ? code.sempHttpStatus() : code.httpStatus();
         return of(code, status, text, method, uri);
     }
 
-    /** The answer with a status of HTTP's own. */
+    /** Builds a response with the given HTTP status. */
     public static Response of(ErrorCode code, int status, String text, String method, UriInfo uri) {
         boolean semp = isSemp(uri.getPath());
         byte[] body = body(semp, code, status, text, method, uri.getRequestUri().toString());

@@ -8,8 +8,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
 /**
- * The body of what the server refuses before a resource is reached, a missing or wrong password above all. Named as error page in
- * {@code web.xml}; called directly it is a path that isn't there.
+ * Writes the body of errors that the server raises before a resource is reached, mainly for missing or wrong
+ * credentials. It is the error page in {@code web.xml}. A direct request for it gets status 404.
  */
 public final class ErrorPageServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;

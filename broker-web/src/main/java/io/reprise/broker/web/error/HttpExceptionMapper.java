@@ -6,7 +6,10 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 
-/** Answers what the HTTP layer itself refused, in our shapes; its own texts, which name classes and patterns, are not shown. */
+/**
+ * Converts errors of the HTTP layer to the broker's error format. The original messages are hidden, because they name
+ * classes and URL patterns.
+ */
 public final class HttpExceptionMapper extends ErrorMapper implements ExceptionMapper<WebApplicationException> {
 
     @Override
@@ -27,10 +30,10 @@ public final class HttpExceptionMapper extends ErrorMapper implements ExceptionM
     }
 
     /**
-     * A status of HTTP's own in the catalogue's terms.
+     * The error code and text for an HTTP status.
      *
-     * @param code the nearest entry
-     * @param text what is wrong, for people
+     * @param code the closest error code
+     * @param text the description for the user
      */
     record HttpStatusText(ErrorCode code, String text) {
         static HttpStatusText of(int status) {

@@ -6,16 +6,16 @@ import jakarta.servlet.http.HttpServletResponse;
 import jakarta.ws.rs.core.HttpHeaders;
 import java.io.IOException;
 
-/** Problem documents of servlets, as {@link ErrorAnswers} are those of resources. Stateless. */
+/** Writes problem documents for servlets, as {@link ErrorResponses} does for JAX-RS resources. Stateless. */
 public final class ServletAnswers {
     private ServletAnswers() {}
 
-    /** Answers a refusal; nothing must have been written before. */
+    /** Writes an error response. Nothing may have been written to the response before. */
     public static void problem(HttpServletResponse response, BrokerException refusal) throws IOException {
         problem(response, refusal.code(), refusal.code().httpStatus(), String.valueOf(refusal.getMessage()));
     }
 
-    /** The same with a status of HTTP's own. */
+    /** Writes an error response with the given HTTP status. */
     public static void problem(HttpServletResponse response, ErrorCode code, int status, String text)
             throws IOException {
         byte[] body = ErrorAnswers.body(false, code, status, text, "", "");

@@ -1,4 +1,7 @@
-/** How a refusal or a fault becomes an answer: the management API's envelope on its paths, problem documents elsewhere (spec 5.1). */
+/**
+ * Converts exceptions to HTTP responses: a SEMP envelope for the management API, and a problem document elsewhere. See
+ * docs/errors.md.
+ */
 @NullMarked
 package io.reprise.broker.web.error;
 

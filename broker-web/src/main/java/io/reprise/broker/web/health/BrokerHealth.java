@@ -13,11 +13,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What readiness is made of, for whoever asks: HTTP and, where the server has it, MicroProfile Health (spec 5.6). Thread-safe, and
- * doesn't touch the database.
+ * Computes liveness and readiness for the HTTP endpoints and for MicroProfile Health. Thread-safe, and does not access
+ * the database.
  */
 final class BrokerHealth {
-    /** Parts that must have reported: one that never started reports nothing [WILDFLY.md 19]. */
+    /** The components that must have reported. A component that never started reports nothing [WILDFLY.md 19]. */
     private static final List<String> REQUIRED = List.of("adapter", "database");
 
     private static final String COMMITTER = "committer.";
@@ -28,7 +28,10 @@ final class BrokerHealth {
         this.source = source;
     }
 
-    /** Every part, those too that are missing; one check that is down while there is no broker. */
+    /**
+     * Returns the checks of all components, with a failed check for each missing one. Returns a single failed check if
+     * the broker is not running.
+     */
     List<HealthCheck> checks() {
         try {
             BrokerSpi broker = source.broker();
@@ -41,7 +44,10 @@ final class BrokerHealth {
         }
     }
 
-    /** Returns the failure that only a restart of the server mends, if there is one. Its cause is not for anonymous callers. */
+    /**
+     * Returns the failure that only a server restart can fix, if there is one. Its cause is omitted, because the
+     * callers are anonymous.
+     */
     List<HealthCheck> fatalFailures() {
         try {
             return ThreadFailures.of(source.broker()).check().stream()
@@ -76,7 +82,7 @@ final class BrokerHealth {
     /**
      * Returns the checks that concern one VPN. It is ready if all of them are up.
      *
-     * @throws BrokerException {@code NOT_FOUND} if the server knows its VPNs, and this is none of them
+     * @throws BrokerException {@code NOT_FOUND} if the server has loaded its VPNs and this is not one of them
      */
     List<HealthCheck> checksOf(String vpn) {
         List<HealthCheck> checks = checks().stream()

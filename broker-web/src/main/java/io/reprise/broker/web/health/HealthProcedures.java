@@ -13,8 +13,9 @@ import org.eclipse.microprofile.health.Liveness;
 import org.eclipse.microprofile.health.Readiness;
 
 /**
- * {@code /reprise/health/live} and {@code /reprise/health/ready} as procedures of MicroProfile Health (spec 5.6). Not to be loaded where
- * the server hasn't got it. The server's management calls them, on its own threads.
+ * Provides {@code /reprise/health/live} and {@code /reprise/health/ready} as MicroProfile Health procedures. This class
+ * must not be loaded if the server lacks that API. The server's management interface calls the procedures on its own
+ * threads.
  */
 final class HealthProcedures {
     private HealthProcedures() {}
@@ -30,8 +31,8 @@ final class HealthProcedures {
     }
 
     /**
-     * Each part with its state. Why one is down is not said: most servers' management answers such questions without a password, and
-     * reasons are for users (spec 5.4).
+     * Reports the state of each component. Failure reasons are omitted, because most servers expose health checks
+     * without authentication.
      */
     static HealthCheckResponse ready(List<HealthCheck> checks) {
         Map<String, Object> states = new TreeMap<>();

@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How the broker fares, in the JSON that MicroProfile Health has made usual (spec 5.6): 200 and {@code UP}, or 503 and {@code DOWN}
- * with the checks that say why. Liveness is open to everybody and asks nobody, least of all the database.
+ * Reports the broker's health in the JSON format of MicroProfile Health: 200 and {@code UP}, or 503 and {@code DOWN}
+ * with the checks that explain why. The liveness check needs no authentication and does not access the database. See
+ * docs/monitoring.md.
  */
 @Path("health")
 public final class HealthResource {

@@ -5,11 +5,11 @@ import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.Extension;
 
 /**
- * Offers the broker's health to a server that has MicroProfile Health (spec 5.6), and does nothing in any other. The server makes it
- * and calls it once for each deployment, before the deployment starts.
+ * A CDI extension that registers the broker's health checks if the server has MicroProfile Health, and otherwise does
+ * nothing. The server calls it once per deployment, before the deployment starts.
  */
 public final class MicroProfileHealth implements Extension {
-    /** The server lets applications see it if it has the subsystem, and not otherwise. */
+    /** Visible to applications only if the server has the subsystem. */
     private static final String API = "org.eclipse.microprofile.health.HealthCheck";
 
     void offerProcedures(@Observes AfterBeanDiscovery discovery) {

@@ -11,7 +11,10 @@ import java.util.Set;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.jspecify.annotations.Nullable;
 
-/** A procedure as a bean where the server's MicroProfile Health finds it. Immutable; made once, as the procedure is. */
+/**
+ * Exposes a health procedure as a CDI bean that the server's MicroProfile Health can find. Immutable; there is one per
+ * procedure.
+ */
 final class ProcedureBean implements Bean<HealthCheck> {
     private final Annotation kind;
     private final HealthCheck procedure;
@@ -22,8 +25,8 @@ final class ProcedureBean implements Bean<HealthCheck> {
     }
 
     /**
-     * A bean is where its class is. WildFly doesn't look for procedures into the modules of an EAR, only at what its own subsystem
-     * sees: this interface is there.
+     * Returns the API interface, because CDI assigns a bean to the module of its class. WildFly looks for procedures
+     * only among the classes that its own subsystem sees, and not in the modules of an EAR.
      */
     @Override
     public Class<?> getBeanClass() {

@@ -1,4 +1,4 @@
-/** Metrics, liveness and readiness (spec 5.6). */
+/** Metrics, liveness and readiness. See docs/monitoring.md. */
 @NullMarked
 package io.reprise.broker.web.health;
 

@@ -16,8 +16,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message's body and properties as JSON: text as it is, a Jakarta Messaging map as an object, a stream as a list, bytes and Java
- * objects in Base64. Stateless.
+ * Converts a message's body and properties to JSON. Text is unchanged, a map message becomes an object, a stream
+ * message becomes an array, and bytes and Java objects become Base64. Stateless.
  */
 public final class BodyJson {
     private static final String BODY = "body";
@@ -41,12 +41,12 @@ public final class BodyJson {
         json.put("encoding", "base64");
     }
 
-    /** One that was not written by us may be no such thing. */
+    /** Falls back to Base64, because a map or stream body that Reprise did not encode may be malformed. */
     private static void putTyped(Map<String, @Nullable Object> json, Message message) {
         typed(message).ifPresentOrElse(body -> json.put(BODY, body), () -> putBase64(json, message));
     }
 
-    /** A Jakarta Messaging map as an object, a stream as a list; empty if the body is neither. */
+    /** Decodes a map body to a map and a stream body to a list. Returns empty for any other or malformed body. */
     private static Optional<Object> typed(Message message) {
         WireReader in = new WireReader(message.body());
         try {
@@ -60,14 +60,14 @@ public final class BodyJson {
         }
     }
 
-    /** User properties by name. */
+    /** Converts typed values, such as user properties, to JSON values. */
     public static Map<String, @Nullable Object> map(Map<String, ? extends @Nullable Object> values) {
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
         values.forEach((name, value) -> json.put(name, value(value)));
         return json;
     }
 
-    /** The same as a text in UTF-8. */
+    /** Returns a map or stream body as UTF-8 JSON, or empty for any other body. */
     public static Optional<byte[]> typedText(Message message) {
         return typed(message)
                 .map(body -> body instanceof Map<?, ?> map

@@ -21,8 +21,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JSON between HTTP and plain values: Boolean, Long or BigDecimal, String, null, and maps of these. Reading is strict: one object,
- * UTF-8, no name twice, at most 1 MiB. Stateless.
+ * Converts between JSON in HTTP bodies and plain values: Boolean, Long or BigDecimal, String, null, and maps of these.
+ * Parsing is strict: it requires one object in UTF-8, without duplicate names, of at most 1 MiB. Stateless.
  */
 public final class JsonText {
     private static final int MAX_BYTES = 1 << 20;
@@ -35,9 +35,9 @@ public final class JsonText {
     private JsonText() {}
 
     /**
-     * The one object that the stream holds, in its order; an empty stream is an empty object.
+     * Reads one JSON object, keeping the order of its members. An empty stream yields an empty object.
      *
-     * @throws BrokerException PARSE_ERROR if it holds anything else
+     * @throws BrokerException PARSE_ERROR if the stream holds anything else
      */
     public static Map<String, @Nullable Object> readObject(InputStream in) {
         String text = StrictJson.decode(readBytes(in, MAX_BYTES), BODY);
@@ -45,15 +45,15 @@ public final class JsonText {
     }
 
     /**
-     * The one object that the bytes hold, however many.
+     * Parses one JSON object, without a size limit.
      *
-     * @throws BrokerException PARSE_ERROR if they hold anything else
+     * @throws BrokerException PARSE_ERROR if the bytes hold anything else
      */
     public static JsonObject parseObject(byte[] utf8) {
         return StrictJson.parse(utf8, BODY);
     }
 
-    /** The one value that the bytes hold; empty if they are no JSON, or too deep. */
+    /** Parses one JSON value of any type. Returns empty if the bytes are not valid JSON or are nested too deeply. */
     public static Optional<JsonValue> valueOf(byte[] utf8) {
         try {
             String inObject = "{\"value\":" + StrictJson.decode(utf8, BODY) + "}";
@@ -64,7 +64,7 @@ public final class JsonText {
         }
     }
 
-    /** The same for people and for programs that compare lines: indented, with a line break at its end. */
+    /** Writes an indented JSON object with a final line break, for people and for diff tools. */
     public static byte[] writeLines(Map<String, ? extends @Nullable Object> object) {
         StringWriter text = new StringWriter();
         try (JsonWriter writer = LINES.createWriter(text)) {
@@ -73,28 +73,28 @@ public final class JsonText {
         return (text.toString().strip() + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
-    /** A JSON object as UTF-8. Values may be maps and collections too. */
+    /** Writes a JSON object as UTF-8. Values may also be maps and collections. */
     public static byte[] writeObject(Map<String, ? extends @Nullable Object> object) {
         return toJson(object).toString().getBytes(StandardCharsets.UTF_8);
     }
 
     private static JsonObject toJson(Map<String, ? extends @Nullable Object> object) {
-        @SuppressWarnings({"unchecked", "NullAway"}) // the factory copies the map and takes null for JSON's null
+        @SuppressWarnings({"unchecked", "NullAway"}) // the factory copies the map and converts null to JSON null
         Map<String, Object> values = (Map<String, Object>) object;
         return BUILDERS.createObjectBuilder(values).build();
     }
 
-    /** A JSON list as UTF-8, likewise. */
+    /** Writes a JSON array as UTF-8. Values may also be maps and collections. */
     public static byte[] writeList(Collection<? extends @Nullable Object> list) {
-        @SuppressWarnings({"unchecked", "NullAway"}) // as above
+        @SuppressWarnings({"unchecked", "NullAway"}) // the factory copies the list and converts null to JSON null
         Collection<Object> values = (Collection<Object>) list;
         return BUILDERS.createArrayBuilder(values).build().toString().getBytes(StandardCharsets.UTF_8);
     }
 
     /**
-     * All that the stream holds.
+     * Reads the whole stream.
      *
-     * @throws BrokerException PARSE_ERROR if that is more than {@code maxBytes}, or it breaks off
+     * @throws BrokerException PARSE_ERROR if it is longer than {@code maxBytes} or cannot be read to its end
      */
     public static byte[] readBytes(InputStream in, int maxBytes) {
         try {

@@ -1,4 +1,4 @@
-/** JSON read strictly and written. */
+/** Strict JSON parsing, and JSON output. */
 @NullMarked
 package io.reprise.broker.web.json;
 

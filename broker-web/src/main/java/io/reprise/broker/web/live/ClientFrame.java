@@ -12,16 +12,16 @@ import java.time.Duration;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What a client says over a WebSocket (spec 3.4). Immutable. */
+/** A request that a client sends over a WebSocket; see docs/live-http.md. Immutable. */
 sealed interface ClientFrame {
 
     /**
-     * Wants a subject, or what a filter selects.
+     * Subscribes to a subject or a filter.
      *
-     * @param subject as it was given
-     * @param history how many of the newest; 0 for snapshots
-     * @param position behind which to go on, or null
-     * @param place the same in the numbering of the subject, or null
+     * @param subject the subject or filter as the client wrote it
+     * @param history the number of recent messages to send first; 0 for snapshots
+     * @param position the message id after which to resume, or null
+     * @param subjectPosition the epoch and sequence number after which to resume, or null
      */
     record Subscribe(
             String subject,
@@ -40,14 +40,14 @@ sealed interface ClientFrame {
         }
     }
 
-    /** Wants it no more. */
+    /** Ends a subscription. */
     record Unsubscribe(String subject) implements ClientFrame {}
 
     /**
-     * Publishes.
+     * Publishes a message.
      *
-     * @param subject as it was given
-     * @param closure null for the time of receipt
+     * @param subject the subject as the client wrote it
+     * @param closure null to use the time of receipt
      */
     record Publish(
             String subject,

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Reads what clients send (spec 3.4), strictly: what isn't known is refused. Stateless. */
+/** Parses the frames that WebSocket clients send, and rejects unknown types and fields. Stateless. */
 final class ClientFrames {
     private static final Set<String> SUBSCRIBE =
             Set.of("type", "id", "subject", "history", "conflate", "epoch", "seq", "position");
@@ -25,7 +25,9 @@ final class ClientFrames {
 
     private ClientFrames() {}
 
-    /** @throws BrokerException if it is refused, with everything that is wrong with it */
+    /**
+     * @throws BrokerException if the frame is invalid; the message lists all of its problems
+     */
     static ClientFrame read(JsonFields fields) {
         String type = requiredText(fields, "type");
         fields.problems().throwIfAny();

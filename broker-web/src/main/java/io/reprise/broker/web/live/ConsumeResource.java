@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Gives what a subject holds now: its snapshot, its newest messages, or what came after a position (spec 3.3). */
+/** Returns a subject's snapshot, its most recent messages, or the messages after a position. See docs/live-http.md. */
 @Path("rest/consume")
 public final class ConsumeResource extends EngineResource {
     private static final Set<String> PARAMETERS = Set.of("history", "epoch", "seq");

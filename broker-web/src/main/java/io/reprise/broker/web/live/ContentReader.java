@@ -9,7 +9,10 @@ import io.reprise.broker.model.live.LiveSubscription;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Reads what a subscription begins with, and ends it: what a subject holds at one moment. The request's thread waits for it. */
+/**
+ * Reads a subject's current content by subscribing, collecting the initial messages and unsubscribing. Blocks the
+ * request thread.
+ */
 final class ContentReader {
     private static final long LIMIT_SECONDS = 30;
 
@@ -20,7 +23,9 @@ final class ContentReader {
         this.live = live;
     }
 
-    /** @throws BrokerException VPN_DOWN if it ends before its beginning is over, or that does not come */
+    /**
+     * @throws BrokerException VPN_DOWN if the subscription ends or times out before all initial messages have arrived
+     */
     SubjectContent read(LiveRequest request, SubjectContent content) {
         try (LiveSubscription subscription = live.subscribe(request, ready::release)) {
             while (!takesAll(subscription, content)) {
@@ -30,7 +35,7 @@ final class ContentReader {
         return content;
     }
 
-    /** Whether the beginning is over. */
+    /** Adds the available events to the content, and returns whether all initial messages have arrived. */
     private static boolean takesAll(LiveSubscription subscription, SubjectContent content) {
         for (LiveEvent event = subscription.poll(); event != null; event = subscription.poll()) {
             if (event instanceof LiveEvent.Begun) {

@@ -18,14 +18,14 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A subscriber by server-sent events (spec 3.4). No thread is its own: it writes when there is something and the connection takes it,
- * else the subscription's buffer holds it. It polls no more than it can write, so that a reader who does not read is a slow one to the
- * broker and to nobody else. Thread-safe; writing is a {@link SerialWork}.
+ * Streams a live subscription as server-sent events. It has no thread of its own, and writes when an event is available
+ * and the connection is ready. Until then, events stay in the subscription's buffer. It polls only as much as it can
+ * write, so a slow client affects only its own subscription. Thread-safe; writes run in a {@link SerialWork}.
  */
 final class EventStream implements LiveConnection, WriteListener {
     private static final System.Logger LOG = SafeLogger.of(EventStream.class);
 
-    /** Others get their turn after so many events. */
+    /** The number of events after which the stream yields its thread to other streams. */
     private static final int BURST = 64;
 
     private final StreamFrames frames;
@@ -48,9 +48,10 @@ final class EventStream implements LiveConnection, WriteListener {
     }
 
     /**
-     * Subscribes; nothing is written before {@link #start}.
+     * Subscribes. Nothing is written before {@link #start}.
      *
-     * @throws BrokerException as subscribing does, or TOO_MANY_CONNECTIONS; then nothing has happened
+     * @throws BrokerException if the subscription is rejected, or TOO_MANY_CONNECTIONS; nothing has changed in that
+     *     case
      */
     void subscribe(LiveSubjects live, LiveRequest request) {
         try {
@@ -63,7 +64,7 @@ final class EventStream implements LiveConnection, WriteListener {
         }
     }
 
-    /** Begins to write as soon as the request's own thread is through. */
+    /** Starts writing once the request thread has returned to the container. */
     void start(AsyncContext asyncContext, ServletOutputStream output) {
         if (take(asyncContext, output)) {
             ClientConnection.afterResponse(memory::sent);
@@ -168,7 +169,7 @@ final class EventStream implements LiveConnection, WriteListener {
         }
     }
 
-    /** What was not written is recovered by the connection that follows. */
+    /** Closes the stream if the subscription has ended. The client recovers the unwritten events when it reconnects. */
     private void closeIf(boolean ended, LiveSubscription from) {
         if (ended) {
             close(from.endReason());
@@ -194,7 +195,7 @@ final class EventStream implements LiveConnection, WriteListener {
         }
     }
 
-    /** Frees everything but the connection itself; whether that was still to do. */
+    /** Frees everything except the HTTP connection. Returns false if the stream was already closed. */
     private boolean leaves() {
         synchronized (this) {
             if (closed) {

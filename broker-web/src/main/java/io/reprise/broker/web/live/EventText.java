@@ -5,7 +5,7 @@ import io.reprise.broker.web.json.JsonText;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Frames as server-sent events [HTML, server-sent events]: the data is one line of JSON. Stateless. */
+/** Formats frames as server-sent events [HTML, server-sent events], with one line of JSON as the data. Stateless. */
 final class EventText {
     private static final byte[] END = {'\n', '\n'};
     private static final byte[] ALIVE = {':', '\n', '\n'};
@@ -25,12 +25,15 @@ final class EventText {
         return event.toByteArray();
     }
 
-    /** Asks the client to reconnect in a second. No blank line follows: that would dispatch, and could reset the last event id. */
+    /**
+     * Asks the client to reconnect in a second. No blank line follows, because that would dispatch an event and could
+     * reset the last event id.
+     */
     static byte[] retry(ErrorCode reason) {
         return (": " + reason.slug() + "\nretry: 1000\n").getBytes(StandardCharsets.UTF_8);
     }
 
-    /** A comment, which shows both sides that the connection lives. */
+    /** Returns a comment line, which serves as a heartbeat. */
     static byte[] alive() {
         return ALIVE;
     }

@@ -51,7 +51,7 @@ final class IncomingFrames implements MessageHandler.Partial<String> {
         }
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     void close() {
         closed = true;
         memory.close();

@@ -2,9 +2,9 @@ package io.reprise.broker.web.live;
 
 /** The connection of a live subscriber. Thread-safe. */
 interface LiveConnection {
-    /** Time to show that it lives. Returns at once. */
+    /** Schedules a heartbeat. Does not block. */
     void tick();
 
-    /** Ends it; a second call does nothing. */
+    /** Closes the connection. Further calls do nothing. */
     void close(String reason);
 }

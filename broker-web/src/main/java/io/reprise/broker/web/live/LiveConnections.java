@@ -7,7 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The connections of all live subscribers, as many as there may be. Thread-safe. */
+/** Tracks the connections of all live subscribers, and limits their number. Thread-safe. */
 final class LiveConnections {
     private final int limit;
     private final Set<LiveConnection> open = new LinkedHashSet<>();
@@ -23,7 +23,9 @@ final class LiveConnections {
         open.add(connection);
     }
 
-    /** @throws BrokerException as {@link #add}, if that would */
+    /**
+     * @throws BrokerException if {@link #add} would throw
+     */
     synchronized void requireRoom() {
         if (stopped) {
             throw new BrokerException(ErrorCode.VPN_DOWN, "the broker is stopping");

@@ -21,14 +21,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the live streams into the application as it starts: the servlet of server-sent events and the WebSocket, on the broker's own
- * executors; ends them as it stops. Named in {@code web.xml}.
+ * Registers the server-sent events servlet and the WebSocket endpoint when the application starts, and closes their
+ * streams when it stops. They run on the broker's own executors. Declared in {@code web.xml}.
  */
 public final class LiveStreams implements ServletContextListener {
     static final String EVENTS = "/rest/subscribe";
     static final String SOCKET = "/rest/ws";
 
-    /** How often a stream shows that it lives (spec 3.4). */
+    /** The interval between heartbeats. */
     private static final long ALIVE_SECONDS = 15;
 
     private @Nullable LiveConnections connections;
@@ -46,7 +46,7 @@ public final class LiveStreams implements ServletContextListener {
                 pools.timer());
     }
 
-    /** The same with parts of one's own. */
+    /** Registers the servlet and the endpoint with the given dependencies. */
     public void start(
             ServletContext context,
             BrokerSource source,

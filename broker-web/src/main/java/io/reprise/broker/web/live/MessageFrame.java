@@ -11,8 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A message as JSON (spec 3.3). Content that is text is given as it is; everything else in Base64, and {@code encoding} says so. Figures
- * that are usual are left out: the head of the subject where the message is it. Stateless.
+ * Converts a live message to JSON; see docs/live-http.md. Text content is unchanged. Other content is in Base64, as
+ * {@code encoding} indicates. The subject's latest position ({@code head_epoch}, {@code head_seq}) is omitted if it is
+ * the message's own. Stateless.
  */
 final class MessageFrame {
     private MessageFrame() {}

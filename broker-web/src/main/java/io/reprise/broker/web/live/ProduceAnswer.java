@@ -7,11 +7,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a publisher on a subject is told. Immutable.
+ * The response to a publish on a subject. Immutable.
  *
- * @param subject as it was given
- * @param closure the message's
- * @param refusal why, if it is not OK
+ * @param subject the subject as the client wrote it
+ * @param closure the message's closure, which correlates it with this response
+ * @param refusal the error, or null if the status is OK
  */
 record ProduceAnswer(
         String subject,
@@ -24,9 +24,9 @@ record ProduceAnswer(
     }
 
     /**
-     * Of a message that was refused.
+     * Returns the result for a rejected message.
      *
-     * @throws BrokerException the refusal itself, if it is of the request and not of the message
+     * @throws BrokerException {@code refusal} itself, if the request as a whole is invalid
      */
     static ProduceAnswer refused(String subject, String closure, BrokerException refusal) {
         return new ProduceAnswer(subject, closure, ProduceStatus.of(refusal), refusal);
@@ -37,7 +37,7 @@ record ProduceAnswer(
                 subject, closure, new BrokerException(ErrorCode.ACCESS_DENIED, "the user lacks the required role"));
     }
 
-    /** Whether the same may be sent again and can't be there twice then. */
+    /** Returns whether the message can be sent again without creating a duplicate. */
     boolean retryable() {
         return refusal != null && refusal.code().retryable();
     }

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** Publishes a message on a subject (spec 3.3). */
+/** Publishes a message on a subject. See docs/live-http.md. */
 @Path("rest/produce")
 public final class ProduceResource extends EngineResource {
     private static final Set<String> PARAMETERS = Set.of("closure", "retained", "qos");
@@ -41,7 +41,10 @@ public final class ProduceResource extends EngineResource {
         this.clock = clock;
     }
 
-    /** Everybody who is authenticated gets here ({@code web.xml}): a user without the role is told so in this path's own words. */
+    /**
+     * Open to every authenticated user ({@code web.xml}), so that a user without the role gets this API's {@code DENY}
+     * response.
+     */
     @POST
     @PermitAll
     public Response produce(
@@ -76,7 +79,7 @@ public final class ProduceResource extends EngineResource {
         }
     }
 
-    /** An empty body does not delete a snapshot (spec 3.1). */
+    /** Rejects an empty body, which a client might otherwise expect to delete the snapshot. */
     private static Message withContent(Message message) {
         if (message.body().length == 0) {
             throw BrokerException.refused(

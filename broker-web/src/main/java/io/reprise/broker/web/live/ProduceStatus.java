@@ -4,13 +4,13 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorKind;
 
-/** How publishing on a subject ended, in the words of MigratoryData (spec 3.3). */
+/** The result of a publish on a subject. The names are those of MigratoryData. */
 enum ProduceStatus {
-    /** Stored durably; of a standard message that it was handed over. */
+    /** A guaranteed message is stored durably, or a direct message is handed over for delivery. */
     OK(200),
-    /** Not stored, or it is not known. */
+    /** The message was not stored, or the outcome is unknown. */
     FAILED(503),
-    /** The user may not. */
+    /** The user lacks the permission. */
     DENY(403),
     MESSAGE_SIZE_LIMIT_EXCEEDED(413);
 
@@ -25,9 +25,9 @@ enum ProduceStatus {
     }
 
     /**
-     * What a refusal comes to.
+     * Returns the status for an error.
      *
-     * @throws BrokerException the refusal itself, if it is of the request and not of the message
+     * @throws BrokerException {@code refusal} itself, if the request as a whole is invalid
      */
     static ProduceStatus of(BrokerException refusal) {
         ErrorCode code = refusal.code();

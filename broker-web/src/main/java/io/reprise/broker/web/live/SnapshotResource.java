@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Deletes the snapshot of a subject (spec 3.1, 3.3); 200 means durably, whether there was one or not. */
+/** Deletes the snapshot of a subject. Status 200 means that the deletion is durable, or that there was no snapshot. */
 @Path("rest/snapshot")
 public final class SnapshotResource extends EngineResource {
 

@@ -7,7 +7,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.Executor;
 
-/** Makes the end of each WebSocket with what it needs. Thread-safe. */
+/** Creates the endpoint of each WebSocket with its dependencies. Thread-safe. */
 final class SocketConfigurator extends ServerEndpointConfig.Configurator {
     private final BrokerSource source;
     private final InstantSource clock;
@@ -32,7 +32,7 @@ final class SocketConfigurator extends ServerEndpointConfig.Configurator {
         return endpointClass.cast(new SubjectSocket(source, clock, connections, executor));
     }
 
-    /** The VPN that the address names. */
+    /** Returns the VPN named in the query string, or the default VPN. */
     static String vpn(Map<String, String[]> parameters) {
         String[] given = parameters.get("vpn");
         return given == null || given.length == 0 ? Broker.DEFAULT_VPN : given[0];

@@ -12,14 +12,14 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client over a WebSocket (spec 3.4): each subject or filter it wants is a subscription of its own, all of them in turn. One frame is
- * under way at a time; the next is looked for when it is through, so that a client who does not read is a slow one to the broker and to
- * nobody else. Thread-safe; sending is a {@link SerialWork}.
+ * Serves one WebSocket client; see docs/live-http.md. Each subject or filter is a separate subscription, and the
+ * subscriptions are polled round-robin. The next frame is fetched only after the previous one is sent, so a slow client
+ * affects only its own subscriptions. Thread-safe; sends run in a {@link SerialWork}.
  */
 final class SocketConnection implements LiveConnection {
     private static final System.Logger LOG = SafeLogger.of(SocketConnection.class);
 
-    /** Others get their turn after so many frames. */
+    /** The number of frames after which the connection yields its thread to other connections. */
     private static final int BURST = 64;
 
     private final SocketOutlet outlet;
@@ -51,7 +51,7 @@ final class SocketConnection implements LiveConnection {
         this.replies = new SocketReplies(memory.account());
     }
 
-    /** A frame of the client; one at a time. */
+    /** Handles a frame from the client. Called for one frame at a time. */
     void received(String text) {
         @Nullable JsonFields fields = null;
         try {
@@ -78,7 +78,7 @@ final class SocketConnection implements LiveConnection {
         }
     }
 
-    /** Subscribing twice to a subject is a no-op (spec 3.2). */
+    /** Subscribing twice to a subject is a no-op. */
     private synchronized void subscribe(ClientFrame.Subscribe frame) {
         if (closed || subscriptions.has(frame.subject())) {
             return;
@@ -162,7 +162,9 @@ final class SocketConnection implements LiveConnection {
         }
     }
 
-    /** The next frame, which is under way from now on; null if there is none, or one is under way. */
+    /**
+     * Returns the next frame and marks it as being sent. Returns null if there is none, or if a send is in progress.
+     */
     private synchronized @Nullable String next() {
         if (closed || sending) {
             return null;
@@ -184,8 +186,9 @@ final class SocketConnection implements LiveConnection {
     }
 
     /**
-     * A subscription that the broker has ended takes the connection with it, so that all of it is recovered; when the frame under way is through:
-     * a close would overtake it. A peer that takes none is cut off as an idle one.
+     * Closes the connection if the broker has ended one of its subscriptions, so that the client reconnects and
+     * recovers all of them. Does nothing while a send is in progress, because the close would overtake that frame. A
+     * client that never reads it is closed by the idle timeout.
      */
     private void closeIfEnded() {
         String reason;
@@ -209,7 +212,7 @@ final class SocketConnection implements LiveConnection {
         }
     }
 
-    /** The connection is no more. */
+    /** Cleans up after the socket has closed. */
     void gone() {
         leaves();
         memory.sent();

@@ -17,7 +17,9 @@ import java.security.Principal;
 import java.util.Enumeration;
 import java.util.Set;
 
-/** Refuses what must not become a WebSocket while it can still be told why, with a status (spec 3.4). */
+/**
+ * Rejects invalid WebSocket requests before the upgrade, while the reason can still be returned as an HTTP response.
+ */
 final class SocketGate extends HttpFilter {
     private static final long serialVersionUID = 1L;
     private static final Set<String> PARAMETERS = Set.of("vpn", "token");
@@ -56,7 +58,10 @@ final class SocketGate extends HttpFilter {
                 new FromClient(request, new SocketUser(Callers.of(request), ClientConnection.current())), response);
     }
 
-    /** The request as the WebSocket is told of it: with all that is to be known of its user, which a WebSocket can't ask for. */
+    /**
+     * Passes the client's identity and connection to the WebSocket as the user principal, because a WebSocket cannot
+     * query the request for them.
+     */
     private static final class FromClient extends HttpServletRequestWrapper {
         private final SocketUser user;
 

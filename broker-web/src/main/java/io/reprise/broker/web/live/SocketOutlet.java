@@ -2,14 +2,19 @@ package io.reprise.broker.web.live;
 
 import jakarta.websocket.CloseReason;
 
-/** What goes out of a WebSocket. Never blocks. */
+/** The sending side of a WebSocket. Never blocks. */
 interface SocketOutlet {
-    /** Sends one text; one of the two is called when it is through, by any thread, also before this returns. The next is sent after that. */
+    /**
+     * Sends one text frame. Exactly one of the callbacks runs when the send completes, on any thread and possibly
+     * before this returns. The next frame may be sent only after that.
+     */
     void send(String frame, Runnable sent, Runnable failed);
 
-    /** Sends a ping. The client's pong keeps the listener's read time-out from closing a client that only listens. */
+    /**
+     * Sends a ping. The client's pong keeps the HTTP listener's read timeout from closing a client that only receives.
+     */
     void ping();
 
-    /** Says why and closes. */
+    /** Closes the WebSocket with a reason. */
     void close(CloseReason.CloseCode code, String reason);
 }

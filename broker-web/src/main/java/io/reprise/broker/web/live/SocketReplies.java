@@ -5,9 +5,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** What a WebSocket's client is answered and has not been sent. Guarded by its connection. */
+/** The replies that are waiting to be sent to a WebSocket client. Guarded by its connection. */
 final class SocketReplies {
-    /** A client that asks on and does not read the answers is cut off past this. */
+    /** A client that keeps sending requests without reading the replies is disconnected at this limit. */
     private static final int MOST = 1_000;
 
     private final Deque<String> waiting = new ArrayDeque<>();
@@ -18,7 +18,7 @@ final class SocketReplies {
         this.memory = memory;
     }
 
-    /** Whether there was room. */
+    /** Queues a reply. Returns false if the queue is full. */
     boolean add(String reply) {
         if (waiting.size() >= MOST) {
             return false;
@@ -28,7 +28,7 @@ final class SocketReplies {
         return true;
     }
 
-    /** Time to show that the connection lives. */
+    /** Schedules a heartbeat frame. */
     void aliveDue() {
         aliveDue = true;
     }

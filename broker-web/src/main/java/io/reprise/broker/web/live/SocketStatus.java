@@ -8,11 +8,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The frames that go to a WebSocket's client: {@code message} and {@code status} (spec 3.4). Stateless. */
+/** Builds the {@code message} and {@code status} frames that are sent to a WebSocket client. Stateless. */
 final class SocketStatus {
     private SocketStatus() {}
 
-    /** What a subscription gives. */
+    /** Returns the frame for a message or status of a subscription. */
     static String streamed(String subscription, StreamFrame frame) {
         Map<String, Object> json = new LinkedHashMap<>();
         boolean message = !frame.data().isEmpty();
@@ -28,7 +28,7 @@ final class SocketStatus {
         return text(json);
     }
 
-    /** The answer to a frame, with the {@code id} that the client gave it. */
+    /** Returns the reply to a client's frame, with that frame's {@code id}. */
     static String of(@Nullable JsonFields asked, String subject, String status) {
         Map<String, Object> json = head(asked);
         json.put("subject", subject);

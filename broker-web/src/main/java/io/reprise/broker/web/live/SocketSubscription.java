@@ -6,13 +6,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One subject or filter that a WebSocket's client wants.
+ * One subscription of a WebSocket client.
  *
- * @param subject as the client wrote it
+ * @param subject the subject or filter as the client wrote it
  */
 record SocketSubscription(String subject, LiveSubscription events, StreamFrames frames) {
 
-    /** The next frame's text; null if there is none now. */
+    /** Returns the text of the next frame, or null if none is available. */
     @Nullable
     String next() {
         for (LiveEvent event = events.poll(); event != null; event = events.poll()) {

@@ -6,7 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** What a WebSocket's client wants, each in turn. Guarded by its connection. */
+/** The subscriptions of a WebSocket client, which are polled round-robin. Guarded by its connection. */
 final class SocketSubscriptions {
     private final Deque<SocketSubscription> turns = new ArrayDeque<>();
 
@@ -14,7 +14,9 @@ final class SocketSubscriptions {
         return turns.stream().anyMatch(wanted -> wanted.subject().equals(subject));
     }
 
-    /** @throws BrokerException INVALID_PARAMETER */
+    /**
+     * @throws BrokerException INVALID_PARAMETER if the client has reached the subscription limit
+     */
     void requireRoom() {
         if (turns.size() >= StreamQuery.MAX_SUBJECTS) {
             throw BrokerException.refused(
@@ -44,7 +46,7 @@ final class SocketSubscriptions {
         turns.clear();
     }
 
-    /** The next frame of the first that has one, which is the last from then on; null if none has one. */
+    /** Returns the next frame in round-robin order, or null if no subscription has one. */
     @Nullable
     String next() {
         for (int asked = turns.size(); asked > 0; asked--) {
@@ -58,7 +60,10 @@ final class SocketSubscriptions {
         return null;
     }
 
-    /** Why the broker has ended one of them, everything before read; empty if it has not. */
+    /**
+     * Returns the end reason of a subscription that the broker has ended and that is fully read, or an empty string if
+     * there is none.
+     */
     String ended() {
         return turns.stream()
                 .filter(wanted -> wanted.events().isEnded())

@@ -4,7 +4,10 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.web.undertow.ClientConnection;
 import java.security.Principal;
 
-/** The user of a WebSocket, with where it comes from and whether it is an administrator. Immutable. */
+/**
+ * The principal of a WebSocket. It carries the client's identity, including its address and administrator status, and
+ * its connection. Immutable.
+ */
 record SocketUser(ClientIdentity client, ClientConnection connection) implements Principal {
     @Override
     public String getName() {

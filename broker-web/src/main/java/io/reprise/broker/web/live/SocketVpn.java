@@ -14,14 +14,14 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * The VPN of one WebSocket, looked up at each use: it may stop and come again.
+ * The VPN of one WebSocket. It is looked up at each use, because it may stop and restart.
  *
- * @param client whose rules hold
- * @param id of the WebSocket, for people
+ * @param client the client whose access rules apply
+ * @param id the WebSocket's id, for display
  */
 record SocketVpn(BrokerSource source, String name, ClientIdentity client, String id) {
 
-    /** The frames of a new subscription begin with this. */
+    /** Returns the VPN's origin, which is part of the positions in a subscription's frames. */
     long origin() {
         return source.broker().administration(name).vpn().origin();
     }
@@ -39,10 +39,10 @@ record SocketVpn(BrokerSource source, String name, ClientIdentity client, String
     }
 
     /**
-     * Publishes; waits at most for room.
+     * Publishes a message. Blocks only for back-pressure.
      *
-     * @param settled told how that ended, soon, by a thread of {@code executor}; of a direct message at once
-     * @throws io.reprise.broker.model.error.BrokerException if it is not published
+     * @param onOutcome receives the outcome on a thread of {@code executor}, or immediately for a direct message
+     * @throws io.reprise.broker.model.error.BrokerException if the message is not published
      */
     void publish(Message message, Executor executor, Consumer<CommitOutcome> settled) {
         VpnSpi vpn = vpn();

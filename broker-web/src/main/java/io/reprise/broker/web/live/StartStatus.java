@@ -1,12 +1,12 @@
 package io.reprise.broker.web.live;
 
-/** What a stream says when what it begins with is over (spec 3.2). */
+/** The status that a stream sends after its initial messages. See docs/snapshots.md. */
 enum StartStatus {
-    /** What follows is live; no recovery was asked for. */
+    /** Live messages follow. No recovery was requested. */
     LIVE,
-    /** Everything missed came before this. */
+    /** All missed messages were sent before this status. */
     DATA_SYNC,
-    /** Snapshots came instead of what was missed. */
+    /** Snapshots were sent instead of the missed messages. */
     DATA_RESYNC;
 
     static StartStatus of(boolean complete) {

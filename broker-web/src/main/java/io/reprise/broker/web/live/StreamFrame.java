@@ -4,10 +4,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that a live subscriber is told. Immutable.
+ * A message or status for a live subscriber. Immutable.
  *
  * @param name the message's type, or the status
- * @param position through which the stream is complete with this, a {@code replicationGroupMsgId}; null if that is not known
- * @param data the message; of a status empty
+ * @param position the {@code replicationGroupMsgId} up to which the stream is complete after this frame; null if
+ *     unknown
+ * @param data the message's fields; empty for a status
  */
 record StreamFrame(String name, @Nullable String position, Map<String, Object> data) {}

@@ -6,23 +6,26 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Makes frames of what a subscription gets. The end of the beginning is one frame, whether a recovery was part of it or not. One thread. */
+/**
+ * Converts a subscription's events to frames. One status frame follows the initial messages, whether or not they were a
+ * recovery. Not thread-safe.
+ */
 final class StreamFrames {
     private final long origin;
     private StartStatus status;
 
     /**
-     * For one subscription.
+     * Creates the converter for one subscription.
      *
-     * @param origin of the VPN's message ids
-     * @param status as {@link StreamStart#status}
+     * @param origin the origin of the VPN's message ids
+     * @param status see {@link StreamStart#status}
      */
     StreamFrames(long origin, StartStatus status) {
         this.origin = origin;
         this.status = status;
     }
 
-    /** Empty if the event is told with a later one. */
+    /** Returns the frame for an event, or empty if a later frame reports the event. */
     Optional<StreamFrame> of(LiveEvent event) {
         if (event instanceof LiveEvent.Received received) {
             return Optional.of(message(received));

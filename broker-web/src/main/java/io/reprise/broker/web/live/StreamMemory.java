@@ -13,7 +13,7 @@ final class StreamMemory {
     private long frameBytes;
     private boolean ended;
 
-    /** What a stream needs to open its account. */
+    /** The budget and the client connection with which a stream opens its memory account. */
     record Client(MemoryBudget budget, ClientConnection connection) {}
 
     /**
@@ -28,17 +28,17 @@ final class StreamMemory {
         });
     }
 
-    /** Whether another message may be encoded. If not, the stream is resumed later. */
+    /** Returns whether another message may be encoded. If not, the stream is resumed later. */
     boolean hasRoom() {
         return account.hasRoom(resume);
     }
 
-    /** For what waits behind the current frame. */
+    /** Returns the account, to which data queued behind the current frame is charged. */
     MemoryAccount account() {
         return account;
     }
 
-    /** A frame is handed to the connection. The caller must hold no lock. */
+    /** Charges a frame that is being passed to the connection. The caller must hold no lock. */
     void sending(long bytes) {
         synchronized (this) {
             frameBytes += bytes;
@@ -47,7 +47,7 @@ final class StreamMemory {
         account.relieve();
     }
 
-    /** The connection holds no frame any more. */
+    /** Releases the charge of the frame that was sent. */
     synchronized void sent() {
         if (ended) {
             account.close();
@@ -57,7 +57,10 @@ final class StreamMemory {
         frameBytes = 0;
     }
 
-    /** The stream has ended. A frame that the connection still holds stays charged until it is {@link #sent} or shed. */
+    /**
+     * Marks the stream as ended. A frame that the connection still holds stays charged until it is {@link #sent}, or
+     * the connection is dropped to free memory.
+     */
     synchronized void end() {
         ended = true;
         account.set(frameBytes);

@@ -14,19 +14,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a request asks a stream for (spec 3.4). Immutable.
+ * The parameters of a request for an event stream. Immutable.
  *
- * @param origin of the VPN's message ids
+ * @param origin the origin of the VPN's message ids
  */
 record StreamQuery(String vpn, long origin, List<TopicFilter> filters, StreamStart start, Duration conflation) {
-    /** Of one request, and of one WebSocket. */
+    /** The limit per request and per WebSocket. */
     static final int MAX_SUBJECTS = 100;
 
     static final long MAX_CONFLATION_MILLIS = 3_600_000;
 
     private static final Set<String> PARAMETERS = Set.of("history", "conflate");
 
-    /** @throws io.reprise.broker.model.error.BrokerException if it is refused */
+    /**
+     * @throws io.reprise.broker.model.error.BrokerException if the request is invalid
+     */
     static StreamQuery read(HttpServletRequest request, BrokerSource source) {
         RequestTarget.requireUtf8("query", request.getQueryString());
         SubjectQuery query = SubjectQuery.ofSeveral(parameters(request), PARAMETERS);
@@ -47,7 +49,10 @@ record StreamQuery(String vpn, long origin, List<TopicFilter> filters, StreamSta
         return new StreamQuery(query.vpn(), origin, filters, start, Duration.ofMillis(conflationMillis));
     }
 
-    /** A browser repeats the address when it comes again, its {@code history} too: where it was counts. */
+    /**
+     * Reads {@code Last-Event-ID}. It takes precedence over {@code history}, because a reconnecting browser repeats the
+     * original URL.
+     */
     private static Optional<ReplicationGroupMsgId> lastEventId(HttpServletRequest request, SubjectQuery query) {
         String text = request.getHeader("Last-Event-ID");
         return text == null || text.isEmpty()

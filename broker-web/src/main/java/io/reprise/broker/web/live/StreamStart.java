@@ -5,19 +5,22 @@ import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 
 /**
- * What a stream begins with. Immutable.
+ * Selects the initial messages of a stream. Immutable.
  *
- * @param status how the beginning ends, unless a recovery says otherwise
+ * @param status the status to send after them, unless a recovery reports its own
  */
 record StreamStart(LiveStart start, StartStatus status) {
 
-    /** Snapshots if {@code newest} is 0. */
+    /** Starts with the given number of recent messages, or with snapshots if that is 0. */
     static StreamStart history(long newest) {
         LiveStart start = newest == 0 ? new LiveStart.Snapshot() : new LiveStart.History((int) newest);
         return new StreamStart(start, StartStatus.LIVE);
     }
 
-    /** Behind a position of the VPN; one of another origin says nothing here, for instance after a restored backup (spec 1.2). */
+    /**
+     * Resumes after a message id. An id with another origin, as after a restore from backup, cannot be resumed from, so
+     * the stream starts with snapshots.
+     */
     static StreamStart after(ReplicationGroupMsgId position, long origin) {
         return position.origin() == origin
                 ? new StreamStart(new LiveStart.AfterMessage(position.msgId()), StartStatus.LIVE)

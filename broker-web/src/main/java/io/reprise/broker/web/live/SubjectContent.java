@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What an answer about one subject gathers. One thread. */
+/** Collects the messages for a response about one subject. Not thread-safe. */
 final class SubjectContent {
-    /** An answer is built in memory: a longer history is to be had by a stream. */
+    /** The response is built in memory. A longer history must be read through a stream. */
     static final int MAX_BYTES = 64 << 20;
 
     private final List<Map<String, Object>> messages = new ArrayList<>();
@@ -25,7 +25,9 @@ final class SubjectContent {
         this.memory = memory;
     }
 
-    /** @throws BrokerException MESSAGE_TOO_BIG past what an answer may hold */
+    /**
+     * @throws BrokerException MESSAGE_TOO_BIG if the response would exceed {@link #MAX_BYTES}
+     */
     void add(LiveMessageType type, LiveMessage message) {
         bytes += message.message().body().length;
         if (bytes > MAX_BYTES) {
@@ -40,7 +42,7 @@ final class SubjectContent {
         messages.add(MessageFrame.of(type, message));
     }
 
-    /** How the recovery went that was asked for. */
+    /** Records the result of the requested recovery. */
     void recovered(boolean complete) {
         status = StartStatus.of(complete);
     }

@@ -16,8 +16,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters of one request on a subject's path (spec 3.3): {@code subject}, {@code vpn}, {@code token}, which the server has taken
- * as a credential before this is reached, and those of the path. What is wrong gathers and is told together. One thread.
+ * The query parameters of a request on a subject: {@code subject}, {@code vpn}, {@code token}, and those specific to
+ * the path. The server has already used {@code token} for authentication. Errors are collected and reported together.
+ * Not thread-safe.
  */
 final class SubjectQuery {
     private static final String SUBJECT = "subject";
@@ -32,12 +33,12 @@ final class SubjectQuery {
         given = QueryParameters.read(query, known, repeatable, problems);
     }
 
-    /** Of a path with one subject. */
+    /** Parses the query of a path that takes one subject. */
     static SubjectQuery ofOne(MultivaluedMap<String, String> query, Set<String> ofThePath) {
         return new SubjectQuery(query, ofThePath, Set.of());
     }
 
-    /** Of a path with one or more subjects. */
+    /** Parses the query of a path that takes one or more subjects. */
     static SubjectQuery ofSeveral(MultivaluedMap<String, String> query, Set<String> ofThePath) {
         return new SubjectQuery(query, ofThePath, Set.of(SUBJECT));
     }
@@ -51,18 +52,18 @@ final class SubjectQuery {
         return name == null ? Broker.DEFAULT_VPN : name;
     }
 
-    /** As it was given, for answers; empty if it was not. */
+    /** Returns the subject as the client wrote it, for responses, or an empty string if it is missing. */
     String subjectText() {
         String text = given.get(SUBJECT);
         return text == null ? "" : text;
     }
 
-    /** The one subject; empty if there is none or it is none. */
+    /** Returns the single subject, or empty if it is missing or invalid. */
     Optional<TopicName> subject() {
         return subjects().stream().findFirst().flatMap(text -> checked(() -> SubjectText.subject(text)));
     }
 
-    /** Every subject as it was given; it is a problem if there is none. */
+    /** Returns all subjects as the client wrote them. Records a problem if there is none. */
     List<String> subjects() {
         List<String> texts = given.all(SUBJECT);
         if (texts.isEmpty()) {
@@ -71,7 +72,7 @@ final class SubjectQuery {
         return texts;
     }
 
-    /** What the check gives; empty if it refuses, which is a problem then. */
+    /** Returns the supplier's result. If it throws a BrokerException, records that as a problem and returns empty. */
     <T> Optional<T> checked(Supplier<T> check) {
         try {
             return Optional.of(check.get());
@@ -86,7 +87,7 @@ final class SubjectQuery {
         return given.get(name);
     }
 
-    /** A whole number from 0 on; empty if it was not given, or is none. */
+    /** Returns an integer from 0 to {@code max}, or empty if the parameter is absent or invalid. */
     Optional<Long> number(String name, long max) {
         String text = given.get(name);
         if (text == null) {
@@ -107,7 +108,7 @@ final class SubjectQuery {
         }
     }
 
-    /** One of two words; the first if it was not given. */
+    /** Reads a parameter with two allowed values. Returns true if it is absent or equals {@code first}. */
     boolean isFirst(String name, String first, String second) {
         String text = given.get(name);
         if (text != null && !text.equals(first) && !text.equals(second)) {
@@ -116,7 +117,7 @@ final class SubjectQuery {
         return text == null || text.equals(first);
     }
 
-    /** {@code epoch} and {@code seq}; empty if neither was given. */
+    /** Returns the position given by {@code epoch} and {@code seq}, or empty if neither is present. */
     Optional<SubjectPosition> position() {
         Optional<Long> epoch = number("epoch", Long.MAX_VALUE);
         Optional<Long> seq = number("seq", Long.MAX_VALUE);

@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** One WebSocket at {@code /rest/ws} (spec 3.4), as the server sees it. */
+/** The server endpoint of one WebSocket at {@code /rest/ws}. */
 final class SubjectSocket extends Endpoint {
     private static final System.Logger LOG = SafeLogger.of(SubjectSocket.class);
 
-    /** A peer that takes nothing for so long is cut off: what is sent to show life counts too. */
+    /** A peer that accepts no data for this long, including heartbeats, is disconnected. */
     private static final long IDLE_MILLIS = 60_000;
 
     private final BrokerSource source;
@@ -81,7 +81,7 @@ final class SubjectSocket extends Endpoint {
         return given == null || given.isEmpty() ? Broker.DEFAULT_VPN : given.get(0);
     }
 
-    /** Put there by {@link SocketGate}, through which each has come. */
+    /** Returns the principal that {@link WebSocketUpgradeFilter} sets on every request. */
     private static SocketUser user(Session session) {
         if (session.getUserPrincipal() instanceof SocketUser user) {
             return user;
@@ -89,7 +89,7 @@ final class SubjectSocket extends Endpoint {
         throw new BrokerException(ErrorCode.UNAUTHORIZED, "the WebSocket has no user");
     }
 
-    /** Sends without waiting. */
+    /** Sends through the session's asynchronous endpoint. */
     private record SessionOutlet(Session session) implements SocketOutlet {
         private static final int MAX_REASON_CHARACTERS = 40;
 

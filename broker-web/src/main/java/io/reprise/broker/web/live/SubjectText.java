@@ -5,12 +5,15 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 
-/** Subjects and filters as these paths take them: any topic except the reserved ones that address queues. Stateless. */
+/**
+ * Parses the subjects and filters of the live HTTP API, which accepts any topic except the reserved ones that address
+ * queues. Stateless.
+ */
 final class SubjectText {
     private SubjectText() {}
 
     /**
-     * A subject; {@code *}, {@code >} and {@code !} in it are literals.
+     * Parses a subject, in which {@code *}, {@code >} and {@code !} are literals.
      *
      * @throws BrokerException INVALID_TOPIC
      */
@@ -20,7 +23,7 @@ final class SubjectText {
     }
 
     /**
-     * A subject, or a filter that selects several.
+     * Parses a subject, or a filter that matches several.
      *
      * @throws BrokerException INVALID_TOPIC
      */
@@ -30,9 +33,9 @@ final class SubjectText {
     }
 
     /**
-     * The filter that selects this subject and no other.
+     * Returns the filter that matches only this subject.
      *
-     * @throws BrokerException INVALID_TOPIC if the subject's text, read as a filter, selects others
+     * @throws BrokerException INVALID_TOPIC if the subject's text contains a wildcard
      */
     static TopicFilter filterOfOne(TopicName subject) {
         if (hasWildcard(subject.text())) {

@@ -16,13 +16,16 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 
-/** {@code GET /rest/subscribe}: a live stream of one or more subjects as server-sent events (spec 3.4). Asynchronous. */
+/**
+ * Serves {@code GET /rest/subscribe} asynchronously: a live stream of one or more subjects as server-sent events. See
+ * docs/live-http.md.
+ */
 final class SubscribeServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Each event goes to the connection as it is written. A buffer between would cost its size for each connection, and Undertow's
-     * keeps what a flush could not write until the next event comes.
+     * Disables buffering, so that each event goes straight to the connection. A buffer would cost memory for each
+     * connection, and Undertow's holds data that a flush could not write until the next event.
      */
     private static final int NO_BUFFER_BYTES = 1;
 
@@ -43,7 +46,7 @@ final class SubscribeServlet extends HttpServlet {
             open(StreamQuery.read(request, source), request, response);
         } catch (BrokerException refusal) {
             if (isReconnect(request) && refusal.code().httpStatus() == HttpServletResponse.SC_SERVICE_UNAVAILABLE) {
-                // Any other status closes an EventSource for good [HTML, server-sent events].
+                // Any status other than 200 closes an EventSource permanently [HTML, server-sent events].
                 setStreamHeaders(response);
                 response.getOutputStream().write(EventText.retry(refusal.code()));
             } else {
@@ -62,7 +65,7 @@ final class SubscribeServlet extends HttpServlet {
         response.setHeader("X-Accel-Buffering", "no");
     }
 
-    /** The default is a GET without a body, which never ends. */
+    /** Rejects HEAD. The default implementation runs a GET without a body, which would never end. */
     @Override
     protected void doHead(HttpServletRequest request, HttpServletResponse response) throws IOException {
         response.sendError(HttpServletResponse.SC_METHOD_NOT_ALLOWED);

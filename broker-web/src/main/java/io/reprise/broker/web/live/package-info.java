@@ -1,4 +1,4 @@
-/** Subjects over HTTP: publishing on them, their snapshots and history, live streams (spec 3.3, 3.4). */
+/** The live HTTP API: publishing on subjects, their snapshots and history, and live streams. See docs/live-http.md. */
 @NullMarked
 package io.reprise.broker.web.live;
 

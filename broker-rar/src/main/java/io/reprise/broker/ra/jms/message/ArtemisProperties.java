@@ -16,7 +16,7 @@ final class ArtemisProperties {
 
     private ArtemisProperties() {}
 
-    /** Returns the scheduled delivery time in milliseconds of the epoch, or 0 if there is none. */
+    /** Returns the scheduled delivery time in epoch milliseconds, or 0 if there is none. */
     static long scheduledTimeMillis(MessageProperties properties) {
         Object value = properties.getExplicit(SCHEDULED_DELIVERY);
         if (value == null) {

@@ -6,8 +6,9 @@ import jakarta.jms.StreamMessage;
 import org.apache.qpid.jms.message.JmsMessage;
 
 /**
- * Stands in for a received message without a body, so that {@code receiveBody} throws as its Javadoc requires. The library would
- * consume the message and return null, which looks like a timeout. Every other way of receiving gets a copy: the real message.
+ * Wraps a received message that has no body, so that {@code receiveBody} throws as its Javadoc requires. The library
+ * would consume the message and return null, which looks like a timeout. All other receive methods call {@link #copy},
+ * which returns the real message.
  */
 public final class BodilessMessage extends JmsMessage {
     private final JmsMessage message;

@@ -8,7 +8,7 @@ import java.io.OutputStream;
 import org.apache.qpid.jms.message.facade.JmsBytesMessageFacade;
 import org.jspecify.annotations.Nullable;
 
-/** The body of a bytes message; what was written so far becomes readable by {@link #reset}. */
+/** The body of a BytesMessage. {@link #reset} makes the written bytes readable. */
 final class BytesBody extends MessageFacade implements JmsBytesMessageFacade {
     private byte[] bytes;
     private @Nullable ByteArrayOutputStream written;

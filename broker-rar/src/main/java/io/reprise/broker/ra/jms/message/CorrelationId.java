@@ -5,8 +5,9 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A correlation id is stored as text. One set as bytes is stored as {@code ID:REPRISE_BINARY:} and its hex digits, so that both getters
- * answer after either setter: bytes of a text are its UTF-8 form [JMS 3.1 §3.4.5].
+ * Converts between the text and byte forms of a correlation id, so that both getters work after either setter [JMS 3.1
+ * §3.4.5]. The id is stored as text. Bytes are stored as {@code ID:REPRISE_BINARY:} followed by hex digits. The byte
+ * form of any other text is its UTF-8 encoding.
  */
 public final class CorrelationId {
     private static final String BINARY_PREFIX = "ID:REPRISE_BINARY:";

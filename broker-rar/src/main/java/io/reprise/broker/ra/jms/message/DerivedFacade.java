@@ -5,7 +5,10 @@ import java.util.function.BiConsumer;
 import org.apache.qpid.jms.message.facade.JmsMessageFacade;
 import org.jspecify.annotations.Nullable;
 
-/** What of a facade follows from the rest of it; and no context of a tracer, as the client's is switched off. */
+/**
+ * Default implementations of the facade methods that derive from other methods. The tracing methods do nothing, because
+ * the client library's tracing is disabled.
+ */
 interface DerivedFacade extends JmsMessageFacade {
     @Override
     default int getRedeliveryCount() {

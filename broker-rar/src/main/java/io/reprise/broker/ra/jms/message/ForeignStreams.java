@@ -9,15 +9,17 @@ import org.apache.qpid.jms.message.JmsMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Preserves null items when another provider's StreamMessage is sent. The library's conversion takes the first null for the end of the
- * stream, so it is shown a marker instead, which {@link StreamBody} turns back into null.
+ * Preserves null items when another provider's StreamMessage is sent. The library's conversion treats the first null as
+ * the end of the stream, so nulls are replaced with a marker, which {@link StreamBody} converts back.
  */
 public final class ForeignStreams {
     private static final String NULL_MARKER = UUID.randomUUID().toString();
 
     private ForeignStreams() {}
 
-    /** Returns any other kind of message unchanged. */
+    /**
+     * Wraps a foreign StreamMessage so that it returns the marker for null items. Returns any other message unchanged.
+     */
     public static Message markingNulls(Message message) {
         if (message instanceof JmsMessage || !(message instanceof StreamMessage)) {
             return message;

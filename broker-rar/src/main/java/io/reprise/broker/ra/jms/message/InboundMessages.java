@@ -5,8 +5,8 @@ import io.reprise.broker.model.message.Message;
 import org.apache.qpid.jms.message.JmsMessage;
 
 /**
- * Deliveries as Jakarta Messaging messages: what listeners, message-driven beans and receivers see. Bodies and properties are decoded
- * when they are asked for, and copied when they are changed: what a consumer does never reaches the stored message [spec 1.2].
+ * Converts deliveries to the Jakarta Messaging messages that listeners, message-driven beans and receivers get. Bodies
+ * and properties are decoded on demand and copied on write, so a consumer cannot modify the stored message.
  */
 public final class InboundMessages {
     /** Marks a stored text message whose text is null rather than empty. */
@@ -14,7 +14,7 @@ public final class InboundMessages {
 
     private InboundMessages() {}
 
-    /** The message of a delivery, read-only as received messages are [JMS 3.1 §3.10]. Its acknowledge() does nothing. */
+    /** Returns the delivery as a read-only message [JMS 3.1 §3.10]. Its {@code acknowledge()} does nothing. */
     public static jakarta.jms.Message of(StoredMessage delivery, MessageContext context) {
         return sealed(unsealed(delivery, context));
     }
@@ -48,7 +48,7 @@ public final class InboundMessages {
         };
     }
 
-    /** False only for a text message whose text is null. */
+    /** Returns false only for a text message whose text is null. */
     public static boolean hasText(Message stored) {
         return stored.body().length > 0 || !TextBody.NULL_CONTENT_TYPE.equals(stored.contentType());
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.apache.qpid.jms.message.facade.JmsMapMessageFacade;
 import org.jspecify.annotations.Nullable;
 
-/** The body of a map message: decoded when first used, encoded when sent. */
+/** The body of a MapMessage. It is decoded on first use and encoded when the message is sent. */
 final class MapBody extends MessageFacade implements JmsMapMessageFacade {
     private byte @Nullable [] stored;
     private @Nullable Map<String, @Nullable Object> entries;

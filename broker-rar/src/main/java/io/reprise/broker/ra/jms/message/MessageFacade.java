@@ -8,8 +8,8 @@ import org.apache.qpid.jms.JmsDestination;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a Jakarta Messaging message of ours is made of: headers, properties, and (in the subclasses) the body; by itself a message
- * without body. Never shares anything changeable with a stored message. One thread.
+ * The state behind a Jakarta Messaging message: headers, properties and, in subclasses, the body. This class itself
+ * represents a message without a body. It shares no mutable state with a stored message. Not thread-safe.
  */
 class MessageFacade implements DerivedFacade {
     static final byte[] NO_BYTES = {};
@@ -34,17 +34,17 @@ class MessageFacade implements DerivedFacade {
         return properties;
     }
 
-    /** How the stored body is to be read. */
+    /** Returns the encoding of the stored body. */
     BodyKind kind() {
         return BodyKind.NONE;
     }
 
-    /** The body to store, given away: it is not changed afterwards. */
+    /** Returns the body to store. The array is never modified afterwards, so the caller need not copy it. */
     byte[] storedBody() {
         return NO_BYTES;
     }
 
-    /** The content type to store if the message names none. */
+    /** Returns the content type to store if the message does not set one. */
     @Nullable
     String defaultContentType() {
         return null;
@@ -64,8 +64,8 @@ class MessageFacade implements DerivedFacade {
     }
 
     /**
-     * The message to store, or the {@link BrokerException} why it can't be: thrown from here it would leave the application's message
-     * read-only for ever.
+     * Returns the message to store, or the {@link BrokerException} that explains why it is invalid. Throwing here would
+     * leave the application's message permanently read-only.
      */
     @Override
     public Object encodeMessage() {

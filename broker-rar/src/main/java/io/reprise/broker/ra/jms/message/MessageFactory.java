@@ -11,7 +11,7 @@ import org.apache.qpid.jms.message.JmsStreamMessage;
 import org.apache.qpid.jms.message.JmsTextMessage;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the messages that an application fills. Any thread. */
+/** Creates the messages that an application fills and sends. Thread-safe. */
 public final class MessageFactory implements JmsMessageFactory {
     private final MessageContext context;
 

@@ -8,7 +8,7 @@ import io.reprise.broker.ra.live.LiveDelivery;
 import org.apache.qpid.jms.JmsDestination;
 import org.jspecify.annotations.Nullable;
 
-/** The header fields of one message, as Jakarta Messaging counts them [JMS 3.1 §3.4]. Plain state; one thread. */
+/** The Jakarta Messaging header fields of one message [JMS 3.1 §3.4]. Not thread-safe. */
 final class MessageHeaders {
     final MessageContext context;
 
@@ -23,15 +23,15 @@ final class MessageHeaders {
 
     boolean persistent = true;
     int priority = Message.DEFAULT_PRIORITY;
-    /** Milliseconds of the epoch; 0 = none. */
+    /** Epoch milliseconds, or 0 if not set. */
     long timestampMillis;
-    /** Milliseconds of the epoch; 0 = never. */
+    /** Epoch milliseconds, or 0 if the message never expires. */
     long expirationMillis;
-    /** Milliseconds of the epoch. */
+    /** Epoch milliseconds. */
     long deliveryTimeMillis;
 
     boolean delayed;
-    /** What the producer was told at the send; 0 = for ever. */
+    /** The producer's time to live for this send, or 0 for no limit. */
     long ttlMillis;
 
     int deliveryCount = 1;
@@ -63,7 +63,7 @@ final class MessageHeaders {
         return headers;
     }
 
-    /** As the sender saw it: when it sent the message, plus its delay [JMS 3.1 §3.4.13]. */
+    /** Returns the delivery time by the sender's clock: the send time plus the delivery delay [JMS 3.1 §3.4.13]. */
     private static long deliveryTimeMillis(StoredMessage delivery) {
         Message message = delivery.message();
         if (message.deliveryTimeMillis() > 0) {
@@ -73,8 +73,8 @@ final class MessageHeaders {
     }
 
     /**
-     * What the sender saw as expiration, its clock's timestamp plus the time to live; unless the endpoint's own limit is nearer, or
-     * the sender gave none.
+     * Returns the expiration by the sender's clock: its timestamp plus the time to live. Returns the endpoint's
+     * expiration instead if that is earlier, or if the sender set no time to live.
      */
     private static long expirationMillis(StoredMessage delivery) {
         Message message = delivery.message();

@@ -8,8 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The properties of one message: those set, copied only when changed after they were shared with a stored message or a copy, and
- * those that come from having been received. One thread.
+ * The properties of one message: the explicitly set ones and, for a received message, the computed ones. The map is
+ * shared with stored messages and copies, and is copied on write. Not thread-safe.
  */
 final class MessageProperties {
     private Map<String, Object> values;
@@ -36,7 +36,7 @@ final class MessageProperties {
         return value != null || received == null ? value : received.value(name);
     }
 
-    /** What was set, without what comes from having been received. */
+    /** Returns an explicitly set property, ignoring the computed properties of a received message. */
     @Nullable
     Object getExplicit(String name) {
         return values.get(name);
@@ -54,7 +54,7 @@ final class MessageProperties {
         return names;
     }
 
-    /** Sets a property; null removes it, which no reader can tell from a null value. */
+    /** Sets a property. A null value removes it, which readers cannot distinguish from a stored null. */
     void set(String name, @Nullable Object value) throws MessageFormatException {
         if (value instanceof Character) {
             throw new MessageFormatException(
@@ -67,7 +67,7 @@ final class MessageProperties {
         setPlain(name, value);
     }
 
-    /** Sets or, by null, removes a property whose name and type are known to be right. */
+    /** Sets a property without validating its name or type. A null value removes it. */
     void setPlain(String name, @Nullable Object value) {
         if (value != null) {
             own().put(name, value);
@@ -82,7 +82,10 @@ final class MessageProperties {
         received = null;
     }
 
-    /** The user's properties for a stored message, which the caller gives away: those of this broker are fields of the message. */
+    /**
+     * Returns the user properties to store, which the caller may keep. Vendor properties are omitted, because they are
+     * stored as fields of the message.
+     */
     Map<String, Object> toStore() {
         shared = true;
         for (String name : values.keySet()) {

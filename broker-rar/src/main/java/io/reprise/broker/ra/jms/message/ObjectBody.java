@@ -14,8 +14,9 @@ import org.apache.qpid.jms.message.facade.JmsObjectMessageFacade;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of an object message. Serialised when it is set; brought to life only when the application asks, with the loader that is
- * the thread's context class loader then: the adapter's own classes know nothing of the application's [WILDFLY.md 13].
+ * The body of an ObjectMessage. The object is serialised when it is set. It is deserialised only when the application
+ * asks for it, with the calling thread's context class loader, because the adapter's loader cannot see the
+ * application's classes [WILDFLY.md 13].
  */
 final class ObjectBody extends MessageFacade implements JmsObjectMessageFacade {
     private byte[] serialised;
@@ -79,7 +80,7 @@ final class ObjectBody extends MessageFacade implements JmsObjectMessageFacade {
         return serialised;
     }
 
-    /** Resolves classes by one given loader, else as usual. */
+    /** Resolves classes with the given loader first, and then in the default way. */
     private static final class Deserializer extends ObjectInputStream {
         private final @Nullable ClassLoader loader;
 

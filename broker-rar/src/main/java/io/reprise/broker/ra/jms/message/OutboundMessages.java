@@ -12,14 +12,15 @@ import org.apache.qpid.jms.JmsDestination;
 import org.apache.qpid.jms.message.JmsMessage;
 import org.jspecify.annotations.Nullable;
 
-/** Messages of an application as messages to store. */
+/** Converts an application's Jakarta Messaging messages to the broker's messages. */
 public final class OutboundMessages {
     private OutboundMessages() {}
 
     /**
-     * The message to store, which shares nothing that the application could still change.
+     * Returns the message to store. It shares no state that the application can still modify.
      *
-     * @throws BrokerException if its topic is none, or its stamp is half a one
+     * @throws BrokerException if the destination is missing or invalid, or if only one of publisher id and sequence is
+     *     set
      */
     static Message toStore(MessageFacade facade) {
         MessageHeaders headers = facade.headers();
@@ -41,7 +42,7 @@ public final class OutboundMessages {
     }
 
     /**
-     * Sets a remote client's properties, and the fields that the vendor properties among them stand for.
+     * Sets a remote client's properties, and the message fields that its vendor properties represent.
      *
      * @throws BrokerException if a vendor property is unknown or invalid
      */
@@ -66,7 +67,10 @@ public final class OutboundMessages {
                 .properties(properties.toStore());
     }
 
-    /** 0 for one that is not delayed; a time past the end of time is its end. */
+    /**
+     * Returns the delivery time, or 0 if the message is not delayed. A time that overflowed becomes {@code
+     * Long.MAX_VALUE}.
+     */
     private static long deliveryTimeMillis(MessageHeaders headers, MessageProperties properties) {
         if (!headers.delayed) {
             return ArtemisProperties.scheduledTimeMillis(properties);
@@ -81,7 +85,7 @@ public final class OutboundMessages {
         return context.topicOf(destination);
     }
 
-    /** Whether the application says by the property how it is to be sent: then no default of the connection counts. */
+    /** Returns whether the message sets the delivery mode property, which overrides the connection's default. */
     public static boolean saysMode(JmsMessage message) {
         return explicitMode(((MessageFacade) message.getFacade()).properties()) != null;
     }
@@ -90,7 +94,7 @@ public final class OutboundMessages {
         return properties.getExplicit(VendorProperty.DELIVERY_MODE.propertyName());
     }
 
-    /** Only an explicit false counts [spec 4.3]. */
+    /** Returns true unless the property is explicitly false. */
     private static boolean dmqEligible(MessageProperties properties) {
         Object preserve = properties.get(VendorProperty.PRESERVE_UNDELIVERED);
         return !(Boolean.FALSE.equals(preserve) || (preserve instanceof String text && text.equalsIgnoreCase("false")));

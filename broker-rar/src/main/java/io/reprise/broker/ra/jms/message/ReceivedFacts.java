@@ -11,9 +11,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The properties that a received message has without its sender having set them as such: they are computed when asked for, and don't
- * travel on when the message is sent again, save those that belong to the message itself (retained, closure, content type, whether
- * it may go to a dead message queue). In particular a publisher's stamp does not: the copy would be dropped as a duplicate.
+ * Computes, on demand, the properties that the broker adds to a received message. If the message is sent again, only
+ * those that describe the message itself are kept: retained, closure, content type and dead message queue eligibility.
+ * In particular, the publisher id and sequence are not kept, because the copy would be dropped as a duplicate.
  */
 public final class ReceivedFacts {
     private final StoredMessage delivery;
@@ -26,7 +26,7 @@ public final class ReceivedFacts {
         return delivery.message();
     }
 
-    /** Null if there is none of that name. */
+    /** Returns the named property, or null if there is none. */
     @Nullable
     Object value(String name) {
         VendorProperty property = VendorProperty.find(name);
@@ -39,7 +39,7 @@ public final class ReceivedFacts {
         return value(property);
     }
 
-    /** Null if the message does not have it. */
+    /** Returns the property's value, or null if the message does not have it. */
     public @Nullable Object value(VendorProperty property) {
         return delivery instanceof LiveDelivery live ? live(live, property) : stored(property);
     }
@@ -56,7 +56,7 @@ public final class ReceivedFacts {
         };
     }
 
-    /** A direct subscriber gets it direct, however it was published [spec 1.5]. */
+    /** Returns a property of a live delivery. Its delivery mode is always DIRECT, however the message was published. */
     private static @Nullable Object live(LiveDelivery delivery, VendorProperty property) {
         LiveMessage live = delivery.live();
         return switch (property) {

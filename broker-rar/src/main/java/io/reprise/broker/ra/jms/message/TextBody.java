@@ -6,9 +6,9 @@ import java.nio.charset.StandardCharsets;
 import org.apache.qpid.jms.message.facade.JmsTextMessageFacade;
 import org.jspecify.annotations.Nullable;
 
-/** The body of a text message: decoded when first read, encoded when sent. */
+/** The body of a TextMessage. It is decoded on first read and encoded when the message is sent. */
 final class TextBody extends MessageFacade implements JmsTextMessageFacade {
-    /** Marks a text message without text, whose stored body can't be told from that of an empty text otherwise. */
+    /** Marks a text message whose text is null. Its stored body is the same as that of an empty text. */
     static final String NULL_CONTENT_TYPE = "application/vnd.reprise.no-text";
 
     private byte @Nullable [] stored;
@@ -63,7 +63,9 @@ final class TextBody extends MessageFacade implements JmsTextMessageFacade {
         return BodyKind.TEXT;
     }
 
-    /** @throws io.reprise.broker.model.error.BrokerException if the text has no UTF-8 form, so that it would arrive changed */
+    /**
+     * @throws io.reprise.broker.model.error.BrokerException if the text cannot be encoded in UTF-8 without loss
+     */
     @Override
     byte[] storedBody() {
         byte[] result = stored;

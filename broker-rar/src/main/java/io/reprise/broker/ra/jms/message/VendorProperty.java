@@ -8,42 +8,57 @@ import io.reprise.broker.model.message.PublisherStamp;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The properties by which a Jakarta Messaging client sets and reads what only this broker has [spec 4.2]. */
+/** The message properties through which a Jakarta Messaging client uses Reprise-specific features. */
 public enum VendorProperty {
-    /** {@code DIRECT} sends directly; of a received message the mode in which it came, see {@link ReceivedFacts}. */
+    /**
+     * Set to {@code DIRECT} to send a direct message. On a received message, the mode in which it was delivered; see
+     * {@link ReceivedProperties}.
+     */
     DELIVERY_MODE("JMS_Reprise_DeliveryMode", String.class, true, message -> null),
-    /** Whether it is its subject's snapshot. */
+    /** Whether the message becomes its subject's snapshot. */
     RETAINED("JMS_Reprise_Retained", Boolean.class, true, message -> message.retained() ? true : null),
     CLOSURE("JMS_Reprise_Closure", String.class, true, Message::closure),
     CONTENT_TYPE("JMS_Reprise_ContentType", String.class, true, VendorProperty::contentType),
-    /** Not listed: whoever copies the properties of a message to a new one must not repeat its stamp. */
+    /**
+     * Omitted from the property names, so that code which copies all properties to a new message does not create a
+     * duplicate.
+     */
     PUBLISHER_ID(
             "JMS_Reprise_PublisherId", String.class, false, message -> stamp(message, PublisherStamp::publisherId)),
     PUBLISHER_SEQUENCE(
             "JMS_Reprise_PublisherSequence", Long.class, false, message -> stamp(message, PublisherStamp::sequence)),
-    /** Of a received message only, see {@link ReceivedFacts}; what a sender sets is ignored, as JMSXDeliveryCount is. */
+    /**
+     * Present only on received messages; see {@link ReceivedProperties}. As with JMSXDeliveryCount, a value set by the
+     * sender is ignored.
+     */
     REPLICATION_GROUP_MSG_ID("JMS_Reprise_ReplicationGroupMsgId", String.class, true, message -> null),
-    /** These four, likewise, are of a message received from a dead message queue only [spec 4.3]. */
+    /** The four DEATH properties are present only on messages received from a dead message queue. */
     DEATH_REASON("JMS_Reprise_DeathReason", String.class, true, message -> null),
     DEATH_QUEUE("JMS_Reprise_DeathQueue", String.class, true, message -> null),
     DEATH_TIME("JMS_Reprise_DeathTime", Long.class, true, message -> null),
     DEATH_COUNT("JMS_Reprise_DeathCount", Integer.class, true, message -> null),
-    /** These, likewise, are of a message that comes to a live subscriber only [spec 3.4]. */
+    /** This and the following properties are present only on messages delivered to a live subscriber. */
     MESSAGE_TYPE("JMS_Reprise_MessageType", String.class, true, message -> null),
     QOS("JMS_Reprise_QoS", String.class, true, message -> null),
     EPOCH("JMS_Reprise_Epoch", Long.class, true, message -> null),
     SEQ("JMS_Reprise_Seq", Long.class, true, message -> null),
     HEAD_EPOCH("JMS_Reprise_HeadEpoch", Long.class, true, message -> null),
     HEAD_SEQ("JMS_Reprise_HeadSeq", Long.class, true, message -> null),
-    /** How many direct messages the consumer lost before this one; there only if any. */
+    /** The number of direct messages that the consumer lost before this one. Absent if it lost none. */
     DISCARDED("JMS_Reprise_Discarded", Long.class, true, message -> null),
-    /** {@code DATA_SYNC} or {@code DATA_RESYNC}: how a recovery ended that was over just before this one; there only then. */
+    /**
+     * The result of a recovery, {@code DATA_SYNC} or {@code DATA_RESYNC}. Present only on the first message after the
+     * recovery.
+     */
     RECOVERY("JMS_Reprise_Recovery", String.class, true, message -> null);
 
-    /** The properties of this broker all start so; one that is not known is refused. */
+    /** The prefix of all vendor properties. An unknown property with this prefix is rejected. */
     static final String PREFIX = "JMS_Reprise_";
 
-    /** TIBCO's; an explicit false makes a message not eligible for a dead message queue [spec 4.3]. A user property otherwise. */
+    /**
+     * A TIBCO property. An explicit false makes a message ineligible for a dead message queue. In all other respects it
+     * is a user property.
+     */
     static final String PRESERVE_UNDELIVERED = "JMS_TIBCO_PRESERVE_UNDELIVERED";
 
     private final String propertyName;
@@ -62,18 +77,18 @@ public enum VendorProperty {
         return propertyName;
     }
 
-    /** Whether a received message shows it among its property names. */
+    /** Returns whether a received message includes this property in its property names. */
     boolean isListed() {
         return listed;
     }
 
-    /** Its value in a stored message; null if that has none. */
+    /** Returns this property's value in a stored message, or null if the message has none. */
     @Nullable
     Object valueIn(Message message) {
         return reader.apply(message);
     }
 
-    /** The property of that name; null if the name is not one of this broker's. */
+    /** Returns the vendor property with that name, or null if there is none. */
     static @Nullable VendorProperty find(String name) {
         if (!name.startsWith(PREFIX)) {
             return null;
@@ -86,7 +101,7 @@ public enum VendorProperty {
         return null;
     }
 
-    /** Refuses a name that is of this broker's form and unknown, and a value that the property can't have. */
+    /** Rejects an unknown name that has the vendor prefix, and an invalid value of a known property. */
     static void check(String name, Object value) {
         if (!name.startsWith(PREFIX)) {
             return;

@@ -13,28 +13,30 @@ import java.util.Optional;
 import org.apache.qpid.jms.JmsDestination;
 
 /**
- * A destination's name and the options that follow it as {@code ?name=value&name=value}, percent-encoded where need be [spec 4.2]. No
- * queue's name has a {@code ?}; a topic's may, so that there options are what follows its last one only if one of them has a name that
- * options have, or begins with {@code replay}. Options are a consumer's: who sends or browses is refused. Immutable.
+ * A destination's name and the options that follow it as {@code ?name=value&name=value}, percent-encoded where
+ * necessary. A queue name never contains {@code ?}, but a topic may. For a topic, the text after the last {@code ?}
+ * therefore counts as options only if one of its names is a known option or begins with {@code replay}. Only consumers
+ * may use options; sending and browsing reject them. See docs/jakarta-messaging.md. Immutable.
  *
- * @param name without options
- * @param replay what is to be replayed first
- * @param live what is wanted as a live subscriber, if it is to be one
+ * @param name the name without options
+ * @param replay the replay to start before the first delivery, if any
+ * @param live the live subscription, if the consumer is a live subscriber
  */
 public record DestinationOptions(String name, Optional<ReplayWish> replay, Optional<LiveWish> live) {
     private static final String REPLAY_OPTIONS = ReplayWish.FROM + " with " + ReplayWish.ID;
     private static final String ALLOWED = REPLAY_OPTIONS + "; " + String.join(", ", LiveOptions.NAMES);
 
     /**
-     * Reads them.
+     * Parses the options of a destination.
      *
-     * @throws BrokerException INVALID_PARAMETER naming the destination, and the option that is unknown, repeated, malformed or missing
+     * @throws BrokerException INVALID_PARAMETER, naming the destination and the option that is unknown, repeated,
+     *     malformed or missing
      */
     public static DestinationOptions of(JmsDestination destination) {
         return of(destination.isQueue(), destination.getAddress());
     }
 
-    /** The same for the name of a queue or topic. */
+    /** Parses the options in the address of a queue or topic. */
     public static DestinationOptions of(boolean queue, String address) {
         int mark = mark(queue, address);
         if (mark < 0) {
@@ -48,11 +50,11 @@ public record DestinationOptions(String name, Optional<ReplayWish> replay, Optio
     }
 
     /**
-     * Refuses options where they would be ignored.
+     * Rejects a destination that has options, for operations that would ignore them.
      *
-     * @param code why
-     * @param use what the destination is for, for people
-     * @throws BrokerException with that code, if it has any
+     * @param code the error code to throw
+     * @param operation describes the operation in the error message
+     * @throws BrokerException if the destination has options
      */
     public static void refuse(JmsDestination destination, ErrorCode code, String use) {
         int mark = mark(destination);
@@ -66,7 +68,7 @@ public record DestinationOptions(String name, Optional<ReplayWish> replay, Optio
         return mark(destination.isQueue(), destination.getAddress());
     }
 
-    /** Where the options begin; negative if there are none. */
+    /** Returns the index of the {@code ?} that starts the options, or a negative number if there are none. */
     public static int mark(boolean queue, String address) {
         if (queue) {
             return address.indexOf('?');
@@ -103,7 +105,7 @@ public record DestinationOptions(String name, Optional<ReplayWish> replay, Optio
         return result;
     }
 
-    /** A plus is a plus: it stands in times. */
+    /** Percent-decodes a value. A plus sign is kept, because it occurs in time zone offsets. */
     private static String decoded(String address, String value) {
         try {
             return URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8);

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The options by which a consumer's destination asks for live messages [spec 3.4]. One thread. */
+/** Parses the destination options that make a consumer a live subscriber. Not thread-safe. */
 final class LiveOptions {
     static final List<String> NAMES = List.of(
             LiveWish.TOPIC_DELIVERY,
@@ -21,7 +21,7 @@ final class LiveOptions {
             LiveWish.SEQ);
 
     private final Map<String, String> given;
-    /** Makes the exception for what was found and what is allowed. */
+    /** Creates the exception from the actual and the allowed value. */
     private final BiFunction<String, String, RuntimeException> refusal;
 
     private LiveOptions(Map<String, String> given, BiFunction<String, String, RuntimeException> refusal) {
@@ -29,7 +29,10 @@ final class LiveOptions {
         this.refusal = refusal;
     }
 
-    /** What is wanted; empty if none of them is given, or the one that says that it is not live. */
+    /**
+     * Returns the requested live subscription. The result is empty if no live option is given, or if guaranteed
+     * delivery is requested.
+     */
     static Optional<LiveWish> read(Map<String, String> given, BiFunction<String, String, RuntimeException> refusal) {
         return NAMES.stream().anyMatch(given::containsKey) ? new LiveOptions(given, refusal).read() : Optional.empty();
     }
@@ -95,7 +98,7 @@ final class LiveOptions {
         return value.equals("true");
     }
 
-    /** 0 if it is not given. */
+    /** Returns a numeric option, or 0 if it is absent. */
     private long number(String name, long max) {
         String value = given.get(name);
         if (value == null) {

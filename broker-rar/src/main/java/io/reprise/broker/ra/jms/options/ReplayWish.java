@@ -10,15 +10,15 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * What a client wants replayed to it when it begins to consume, and the name by which that is done once only, however often it begins
- * [spec 2.5]. Immutable.
+ * The replay that a consumer requests when it binds. The id ensures that the replay runs only once, however often the
+ * consumer binds. See docs/replay.md. Immutable.
  *
- * @param text where it begins, as it was written
- * @param from the same, read
- * @param id names the wish: 1–200 characters
+ * @param text the start location as the client wrote it
+ * @param from the parsed start location
+ * @param id identifies the request; 1–200 characters
  */
 public record ReplayWish(String text, ReplayLocation from, String id) {
-    /** The names by which applications give the two. */
+    /** The option names that applications use for the start location and the id. */
     public static final String FROM = "replayFrom";
 
     public static final String ID = "replayId";
@@ -26,9 +26,9 @@ public record ReplayWish(String text, ReplayLocation from, String id) {
     private static final int MAX_ID_CHARACTERS = 200;
 
     /**
-     * Reads it.
+     * Parses the two options.
      *
-     * @throws BrokerException INVALID_PARAMETER that names what is malformed
+     * @throws BrokerException INVALID_PARAMETER, naming the malformed option
      */
     public static ReplayWish of(String from, String id) {
         if (!isId(id)) {
@@ -37,16 +37,16 @@ public record ReplayWish(String text, ReplayLocation from, String id) {
         return new ReplayWish(from, ReplayLocation.parse(FROM, from), id);
     }
 
-    /** Whether it can name a wish. */
+    /** Returns whether the text is a valid replay id. */
     public static boolean isId(String id) {
         return !id.isBlank() && id.codePointCount(0, id.length()) <= MAX_ID_CHARACTERS;
     }
 
     /**
-     * Asks for it; a relative time counts back from now.
+     * Starts the replay on the flow. A relative time counts back from now.
      *
-     * @return what is replayed; empty if a wish of that name was granted before
-     * @throws BrokerException if it is refused, with the wish in its text; then nothing has changed
+     * @return the replayed range; empty if a request with this id was accepted before
+     * @throws BrokerException if the replay is rejected; the message includes these options, and nothing has changed
      */
     public Optional<ReplayRange> ask(ConsumerFlow flow, InstantSource clock) {
         try {

@@ -2,12 +2,12 @@ package io.reprise.broker.ra.jms.options;
 
 import io.reprise.broker.model.selector.SelectorParser;
 
-/** Validates a selector before there is an engine to ask. Stateless. */
+/** Validates a selector's syntax without a running engine. Stateless. */
 public final class SelectorSyntax {
     private SelectorSyntax() {}
 
     /**
-     * Returns the text if it is a selector.
+     * Returns the text unchanged if it is a valid selector.
      *
      * @throws BrokerException {@code INVALID_SELECTOR} with the position and the reason
      */

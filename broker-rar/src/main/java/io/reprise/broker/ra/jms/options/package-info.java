@@ -1,4 +1,4 @@
-/** The options and selectors with which a consumer names its source. */
+/** Parsing of a consumer's destination options and selector. */
 @NullMarked
 package io.reprise.broker.ra.jms.options;
 

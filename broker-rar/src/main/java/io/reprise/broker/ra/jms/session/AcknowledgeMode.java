@@ -4,17 +4,17 @@ import io.reprise.broker.model.error.ErrorCode;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
 
-/** When what a session received counts as done [JMS 3.1 §6.2.10]. */
+/** Defines when a session acknowledges the messages that it receives [JMS 3.1 §6.2.10]. */
 public enum AcknowledgeMode {
     AUTO,
-    /** Acknowledgements are not waited for: after a failure a message may come again. */
+    /** The session does not wait for acknowledgements to be stored, so a message may be redelivered after a failure. */
     DUPS_OK,
     CLIENT,
-    /** Beyond the standard: a message's acknowledge() is its own alone. */
+    /** An extension: {@code acknowledge()} acknowledges only the message on which it is called. */
     INDIVIDUAL,
     TRANSACTED;
 
-    /** The number of the client library, as its session's mode. */
+    /** The client library's session mode for {@link #INDIVIDUAL}. */
     public static final int INDIVIDUAL_NUMBER = 101;
 
     public static AcknowledgeMode of(int number) throws JMSException {

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A connection's seat in branches: which unit takes its work now, and which of its deliveries each undecided unit holds. */
+/**
+ * Tracks a connection's enlistment in transactions: the work unit that currently receives its work, and the deliveries
+ * that each uncompleted unit acknowledges.
+ */
 public final class BranchSeat implements ConnectionBranch {
     private final Map<WorkUnit, List<ClientDelivery>> taken = new IdentityHashMap<>();
     private @Nullable WorkUnit joined;
@@ -43,7 +46,10 @@ public final class BranchSeat implements ConnectionBranch {
         callerIsRolledBack = rolledBack;
     }
 
-    /** A transaction's status changes before its branch ends, so there is no race if this is asked after finding no branch. */
+    /**
+     * Returns whether the calling thread's transaction is rolled back. A transaction's status changes before its branch
+     * ends, so there is no race if this is called after finding no branch.
+     */
     boolean refusesWork() {
         return callerIsRolledBack.getAsBoolean();
     }
@@ -52,7 +58,7 @@ public final class BranchSeat implements ConnectionBranch {
         return joined != null;
     }
 
-    /** Puts a message into the unit joined; false if there is none. */
+    /** Adds a message to the joined work unit. Returns false if no unit is joined. */
     public synchronized boolean publish(Message message) {
         if (joined == null) {
             return false;
@@ -64,7 +70,7 @@ public final class BranchSeat implements ConnectionBranch {
         return true;
     }
 
-    /** Acknowledges a delivery in the unit joined; false if there is none. */
+    /** Acknowledges a delivery in the joined work unit. Returns false if no unit is joined. */
     public synchronized boolean acknowledge(ClientDelivery delivery) {
         if (joined == null) {
             return false;

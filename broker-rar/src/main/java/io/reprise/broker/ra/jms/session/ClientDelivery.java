@@ -4,17 +4,17 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.ra.live.LiveDelivery;
 
 /**
- * One delivery on its way through the client: buffered, presented, perhaps in a unit, settled [spec 4.3]. Each end is reached once;
- * what comes after it is without effect. Thread-safe.
+ * Tracks one delivery in the client. It is buffered, presented, optionally acknowledged in a work unit, and finally
+ * settled. A delivery is settled only once; later calls have no effect. Thread-safe.
  */
 public final class ClientDelivery {
-    /** How far it is. */
+    /** The stages of a delivery, in order. */
     enum State {
-        /** In the client, not seen by the application. */
+        /** Buffered in the client and not yet passed to the application. */
         BUFFERED,
         /** Handed to the application, not acknowledged. */
         PRESENTED,
-        /** Acknowledged in a unit that is not committed yet. */
+        /** Acknowledged in a work unit that is not committed yet. */
         IN_UNIT,
         /** Acknowledged, failed or released. */
         SETTLED;
@@ -41,7 +41,7 @@ public final class ClientDelivery {
         return delivery;
     }
 
-    /** Whether it is neither acknowledged nor delivered again [spec 3.4]. */
+    /** Returns whether this is a live delivery, which is never acknowledged or redelivered. */
     boolean isLive() {
         return delivery instanceof LiveDelivery;
     }
@@ -50,31 +50,31 @@ public final class ClientDelivery {
         return state == expected;
     }
 
-    /** The application has it; false if that comes too late. */
+    /** Marks the delivery as passed to the application. Returns false if it is already at or past that state. */
     public boolean present() {
         return move(State.PRESENTED);
     }
 
-    /** It is acknowledged in a unit; false if that comes too late. */
+    /** Marks the delivery as acknowledged in a work unit. Returns false if it is already at or past that state. */
     boolean putInUnit() {
         return move(State.IN_UNIT);
     }
 
-    /** It is acknowledged for good, or the engine's by other ways. */
+    /** Stops tracking the delivery, because its acknowledgement is stored or the engine is now responsible for it. */
     void settle() {
         if (end() != State.SETTLED) {
             link.settled(this);
         }
     }
 
-    /** The attempt failed: it returns counted. */
+    /** Returns the message to its endpoint and counts a failed attempt. */
     void fail() {
         if (end() != State.SETTLED) {
             link.fail(this);
         }
     }
 
-    /** It returns: counted if the application has seen it, else not. */
+    /** Returns the message to its endpoint. The attempt is counted only if the application has seen the message. */
     void takeBack() {
         State before = end();
         if (before == State.BUFFERED) {
@@ -84,7 +84,7 @@ public final class ClientDelivery {
         }
     }
 
-    /** Settles it; the state it had. */
+    /** Marks the delivery as settled and returns its previous state. */
     private synchronized State end() {
         State before = state;
         state = State.SETTLED;

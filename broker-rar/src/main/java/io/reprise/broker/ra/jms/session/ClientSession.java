@@ -9,7 +9,10 @@ import java.util.function.Consumer;
 import org.apache.qpid.jms.meta.JmsConsumerId;
 import org.apache.qpid.jms.meta.JmsConsumerInfo;
 
-/** A session of a client, as the provider knows it: its work and its consumers. Thread-safe as its parts are. */
+/**
+ * The provider's state for one client session: its pending work and its consumers. Thread-safe to the extent that those
+ * are.
+ */
 public final class ClientSession {
     private final SessionWork work;
     private final Executor executor;
@@ -19,10 +22,10 @@ public final class ClientSession {
     private final Map<JmsConsumerId, ListenerDelivery> listeners = new ConcurrentHashMap<>();
 
     /**
-     * A session without consumers.
+     * Creates a session without consumers.
      *
-     * @param dispatch hands a buffered message to the client
-     * @param failures is told what goes wrong while a listener waits
+     * @param dispatch passes a buffered message to the client library
+     * @param failures receives the errors that occur while a listener waits for messages
      */
     public ClientSession(
             SessionWork work,
@@ -52,7 +55,10 @@ public final class ClientSession {
         }
     }
 
-    /** Gets a message for a receiving application, on its thread; waits as told, see {@link ConsumerLink#receive}. */
+    /**
+     * Fetches a message for a synchronous receive, on the application's thread. See {@link ConsumerLink#receive} for
+     * the timeout.
+     */
     public void pull(JmsConsumerId id, long timeoutMillis) throws JMSException {
         ConsumerLink link = links.get(id);
         work.requireNotRolledBack(null);
@@ -63,11 +69,12 @@ public final class ClientSession {
         }
     }
 
-    /** The consumer takes messages: one, if it has a listener; one who receives asks by pulling. */
+    /** Requests one message if the consumer has a listener. A synchronous consumer calls {@link #pull} instead. */
     public void start(JmsConsumerInfo info) {
         ConsumerLink link = links.get(info.getId());
         if (link != null && info.isListener()) {
-            // Created on demand: the broker refers to a receiver, which would hide a leaked connection.
+            // Created on demand: the broker references a receiver, which would keep a leaked connection from being
+            // detected.
             listeners
                     .computeIfAbsent(
                             info.getId(),
@@ -87,7 +94,7 @@ public final class ClientSession {
         }
     }
 
-    /** Ends the session with its consumers. */
+    /** Closes the session and its consumers. */
     public void close() {
         List.copyOf(links.keySet()).forEach(this::removeConsumer);
         work.close();

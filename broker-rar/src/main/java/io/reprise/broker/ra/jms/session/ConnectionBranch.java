@@ -4,29 +4,35 @@ import io.reprise.broker.model.publish.WorkUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * The seat of a connection in a transaction that somebody else decides: the hook for a managed connection's XAResource or local
- * transaction. While it is joined to a unit, whatever any session of the connection sends or receives goes into that unit instead of
- * being committed by itself; committing, preparing or dropping the unit is the caller's, through {@link
- * io.reprise.broker.model.vpn.MessageVpn}. Each unit must end in exactly one of {@link #settled} and {@link #returned}.
+ * Enlists a connection in an externally controlled transaction. A managed connection's XAResource or local transaction
+ * uses this interface. While the connection is joined to a work unit, all sends and receives of its sessions go into
+ * that unit instead of being committed individually. The caller commits, prepares or discards the unit through {@link
+ * io.reprise.broker.model.vpn.MessageVpn}, and must then call exactly one of {@link #settled} and {@link #returned}.
  *
- * <p>Of what is received while joined, everything is acknowledged in the unit at once, whatever the session's acknowledge mode [JMS
- * 3.1 §6.4.4]. Closing a consumer or a session leaves its part of the unit in the unit.
+ * <p>A message received while joined is acknowledged in the unit immediately, whatever the session's acknowledge mode
+ * [JMS 3.1 §6.4.4]. Closing a consumer or a session does not remove its work from the unit.
  *
- * <p>Thread-safe, also against a thread that still works on the connection, as after a transaction timeout: what comes after {@link
- * #leave} is not in the unit.
+ * <p>Thread-safe, even if another thread still uses the connection, as after a transaction timeout. Work done after
+ * {@link #leave} is not part of the unit.
  */
 public interface ConnectionBranch {
     /**
-     * From now on work goes into {@code unit}: a new one (XA start), or one left before (TMJOIN, TMRESUME).
+     * Directs further work into {@code unit}, which is either new (XA start) or was left earlier (TMJOIN, TMRESUME).
      *
-     * @throws IllegalStateException if it is joined already
+     * @throws IllegalStateException if a unit is already joined
      */
     void join(WorkUnit unit);
 
-    /** No more work goes into the unit joined (XA end, also TMSUSPEND); nothing if none is. The unit can now be committed. */
+    /**
+     * Stops adding work to the joined unit (XA end, including TMSUSPEND), which can then be committed. Does nothing if
+     * no unit is joined.
+     */
     void leave();
 
-    /** The unit is decided and its deliveries are the engine's: it was stored, or rolled back after a prepare. They are forgotten. */
+    /**
+     * Stops tracking the unit's deliveries, because the unit was stored, or was rolled back after a prepare. The engine
+     * is now responsible for them.
+     */
     void settled(WorkUnit unit);
 
     /**
@@ -36,8 +42,9 @@ public interface ConnectionBranch {
     void returned(WorkUnit unit);
 
     /**
-     * Refuses sends and receives while the calling thread's transaction is rolled back. After a time-out the transaction manager ends the
-     * branch from another thread, and the application's further work would otherwise be committed by itself.
+     * Rejects sends and receives while the calling thread's transaction is rolled back. After a timeout the transaction
+     * manager ends the branch from another thread, and the application's further work would otherwise be committed
+     * outside the transaction.
      */
     void refuseWorkWhen(BooleanSupplier callerIsRolledBack);
 }

@@ -22,11 +22,12 @@ import org.apache.qpid.jms.meta.JmsConsumerInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One consumer of a client: its flow, its line of delivery, and what of it is not settled. Closed by its client it presents nothing
- * more, but what it presented can still be settled; the line ends with the last of that. Thread-safe; receiving is one thread's.
+ * Connects one client consumer to the engine. It holds the flow, the delivery session and the unsettled deliveries.
+ * After the client closes it, it presents no more messages, but presented ones can still be settled. The delivery
+ * session closes when the last of them is. Thread-safe, but only one thread may receive.
  */
 public final class ConsumerLink {
-    /** How long one wait in the engine lasts at most; a receive without limit waits again. */
+    /** The longest single wait in the engine. A receive without a timeout repeats the wait. */
     private static final Duration LONG_WAIT = Duration.ofHours(1);
 
     /** How long a receive that doesn't wait waits for what has just failed, which is there again once that is on disk. */
@@ -69,10 +70,10 @@ public final class ConsumerLink {
     }
 
     /**
-     * The next message, buffered.
+     * Receives and buffers the next message.
      *
-     * @param timeoutMillis negative: waits until there is one; 0: doesn't wait
-     * @return null if none came in time, the consumer was closed or the thread interrupted
+     * @param timeoutMillis negative to wait indefinitely, or 0 not to wait
+     * @return null if no message arrived in time, the consumer was closed or the thread was interrupted
      * @throws JMSException if the broker has ended the flow
      */
     @Nullable
@@ -84,7 +85,10 @@ public final class ConsumerLink {
         return next;
     }
 
-    /** The engine session stays open meanwhile: closing it would count a message that the application has not seen. */
+    /**
+     * Takes a delivery from the source and buffers it. The delivery session is kept open during the call, because
+     * closing it would count an attempt for a message that the application has not seen.
+     */
     @Nullable
     ClientDelivery buffered(Supplier<@Nullable Delivery> source) {
         synchronized (this) {
@@ -129,7 +133,7 @@ public final class ConsumerLink {
         }
     }
 
-    /** A message that comes while the client closes goes back unseen. */
+    /** Buffers a delivery. If the consumer is closing, returns the message to its endpoint uncounted instead. */
     private synchronized @Nullable ClientDelivery buffer(Delivery delivery) {
         if (closing) {
             line.apply(delivery, DeliveryAction.RELEASE);
@@ -148,12 +152,12 @@ public final class ConsumerLink {
         return unsettled.stream().anyMatch(delivery -> delivery.is(State.BUFFERED));
     }
 
-    /** What the application hasn't seen goes back uncounted. */
+    /** Returns the messages that the application has not seen to their endpoint, without counting an attempt. */
     void releaseBuffered() {
         take(delivery -> delivery.is(State.BUFFERED)).forEach(ClientDelivery::takeBack);
     }
 
-    /** Ends it for its client: nothing more is presented. */
+    /** Closes the consumer, so that no more messages are presented. */
     public void close() {
         synchronized (this) {
             if (closing) {
@@ -166,14 +170,14 @@ public final class ConsumerLink {
         endIfSettled();
     }
 
-    /** The attempt at a delivery failed: it returns counted. */
+    /** Returns the message to its endpoint and counts a failed attempt. */
     void fail(ClientDelivery delivery) {
         failed = true;
         line.apply(delivery.delivery(), DeliveryAction.FAIL);
         settled(delivery);
     }
 
-    /** It returns uncounted. */
+    /** Returns the message to its endpoint without counting an attempt. */
     void release(ClientDelivery delivery) {
         line.apply(delivery.delivery(), DeliveryAction.RELEASE);
         settled(delivery);

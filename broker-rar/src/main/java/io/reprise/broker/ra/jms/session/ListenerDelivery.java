@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 public final class ListenerDelivery implements ConsumerHandler {
     /** Receives the failures that cannot be thrown to a listener. */
     public interface Failures {
-        /** The broker ended the consumer. */
+        /** Reports that the broker ended the consumer. */
         void ended(ConsumerLink link, JMSException why);
 
-        /** A message could not be read; it will be tried again. */
+        /** Reports that a message could not be read. The read will be retried. */
         void failed(BrokerException why);
     }
 
@@ -29,7 +29,10 @@ public final class ListenerDelivery implements ConsumerHandler {
     private final CreditReceiver receiver;
     private boolean wanted;
 
-    /** A message that was taken before a rollback must not overtake the messages that the rollback returns. */
+    /**
+     * Set if a request was pending when delivery paused. The next message is returned and fetched again, so that it
+     * cannot overtake the messages that a rollback returns.
+     */
     private boolean retake;
 
     ListenerDelivery(
@@ -43,7 +46,7 @@ public final class ListenerDelivery implements ConsumerHandler {
         this.receiver = opener.apply(this);
     }
 
-    /** The client takes one message. */
+    /** Requests one message for the listener. */
     void request() {
         synchronized (this) {
             wanted = true;
@@ -51,7 +54,7 @@ public final class ListenerDelivery implements ConsumerHandler {
         resume();
     }
 
-    /** Until the next request the client takes none, as during a rollback. */
+    /** Stops delivery until the next request, for example during a rollback. */
     synchronized void pause() {
         retake |= wanted;
         wanted = false;
@@ -69,7 +72,10 @@ public final class ListenerDelivery implements ConsumerHandler {
         }
     }
 
-    /** A listener that is running finishes first: the end is then reported at its next request. */
+    /**
+     * Reports the end of the flow. If the listener is running, it finishes first, and the end is reported at its next
+     * request.
+     */
     @Override
     public void onEnd(FlowEnd end) {
         resume();

@@ -53,7 +53,10 @@ public final class SessionParticipant implements BranchParticipant {
         seat.returned(branch.unit());
     }
 
-    /** A branch can be decided through another XAResource without having been ended on this one. */
+    /**
+     * Leaves the branch if it is still joined. A branch can be completed through another XAResource without having been
+     * ended on this one.
+     */
     private synchronized void decided(Branch branch) {
         if (current != null && current.branch().equals(branch)) {
             leave();

@@ -21,9 +21,10 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one session of a client has done and not finished: what it was presented, and its transaction. Each thing done goes where it
- * belongs: into the branch that the connection is joined to, else into the session's own transaction, else it is committed at once.
- * Used by one thread at a time, save {@link #close}; no lock is held while the engine commits.
+ * The unfinished work of one client session: its unacknowledged deliveries and its local transaction. A send or
+ * acknowledgement goes into the XA branch if the connection is enlisted, otherwise into the local transaction if there
+ * is one, and is otherwise committed immediately. Used by one thread at a time, except for {@link #close}. No lock is
+ * held while the engine commits.
  */
 public final class SessionWork {
     private static final System.Logger LOG = SafeLogger.of(SessionWork.class);
@@ -49,14 +50,14 @@ public final class SessionWork {
         return vpn;
     }
 
-    /** Whether a send now would be committed by itself, not with other work. */
+    /** Returns whether a send would be committed on its own, outside any transaction. */
     public boolean sendsAlone() {
         return !branch.isJoined() && mode != AcknowledgeMode.TRANSACTED;
     }
 
     /**
-     * Sends: returns when it is stored, or is in the transaction; a non-persistent one when it is admitted, a direct one when it is on
-     * its way [spec 1.5].
+     * Sends a message. Returns once the message is stored or added to the transaction. For a non-persistent message it
+     * returns once the broker has admitted it, and for a direct message once it is handed over for delivery.
      */
     public void send(Message message) {
         if (message.deliveryMode() == DeliveryMode.DIRECT) {
@@ -64,7 +65,7 @@ public final class SessionWork {
         } else if (sendsAlone()) {
             sendAlone(message);
         } else {
-            sendInTransaction(vpn.requirePublish(message)); // whoever commits it does not know for whom
+            sendInTransaction(vpn.requirePublish(message)); // Check access now: the committing code does not know the sender.
         }
     }
 
@@ -79,7 +80,7 @@ public final class SessionWork {
             }
             return;
         }
-        sendAlone(message); // its branch ended meanwhile
+        sendAlone(message); // The branch ended concurrently.
     }
 
     private void sendAlone(Message message) {
@@ -102,7 +103,8 @@ public final class SessionWork {
     /**
      * Throws if the caller's JTA transaction has been rolled back.
      *
-     * @param unseen a delivery on its way to the application, which is then returned to its endpoint
+     * @param pendingDelivery a delivery that was about to reach the application, and is returned to its endpoint in
+     *     that case
      */
     public void requireNotRolledBack(@Nullable ClientDelivery unseen) {
         if (!branch.refusesWork()) {
@@ -116,12 +118,15 @@ public final class SessionWork {
                 "Cannot send or receive: the JTA transaction has been rolled back, possibly after a time-out");
     }
 
-    /** Sends a message by itself without waiting. */
+    /** Sends a message outside any transaction, without waiting for the outcome. */
     public PendingOutcome submit(Message message) {
         return vpn.submit(WorkUnit.publishing(message));
     }
 
-    /** The application gets it. In a branch that is its acknowledgement, whatever the mode. */
+    /**
+     * Records that the application receives the delivery. In an XA branch this also acknowledges it, whatever the
+     * acknowledge mode.
+     */
     public void present(ClientDelivery delivery) {
         if (delivery.isLive()) {
             delivery.present();
@@ -136,7 +141,6 @@ public final class SessionWork {
         }
     }
 
-    /** Acknowledges one delivery. */
     public void acknowledge(ClientDelivery delivery) {
         if (delivery.isLive()) {
             acknowledgeLive(delivery);
@@ -158,7 +162,9 @@ public final class SessionWork {
         }
     }
 
-    /** There is nothing to acknowledge; but the client counts its consumer among those of its transaction. */
+    /**
+     * A live delivery needs no acknowledgement, but the client library treats its consumer as part of the transaction.
+     */
     private void acknowledgeLive(ClientDelivery delivery) {
         delivery.settle();
         if (mode == AcknowledgeMode.TRANSACTED) {
@@ -177,7 +183,7 @@ public final class SessionWork {
     }
 
     private void acknowledgeLazily(ClientDelivery delivery) {
-        delivery.putInUnit(); // otherwise closing the consumer would give it back as unseen
+        delivery.putInUnit(); // Otherwise closing the consumer would return the message as undelivered.
         PendingOutcome pending = vpn.submit(WorkUnit.acknowledging(delivery.delivery()));
         synchronized (this) {
             presented.remove(delivery);
@@ -210,7 +216,10 @@ public final class SessionWork {
         outcome.orThrow();
     }
 
-    /** After such an outcome the messages are redelivered, unless they were acknowledged after all. */
+    /**
+     * Returns whether an acknowledgement with this outcome cannot be repeated. The messages are then redelivered,
+     * unless the acknowledgement was in fact stored.
+     */
     private static boolean cannotBeRetried(CommitOutcome outcome) {
         return outcome instanceof CommitOutcome.Unknown
                 || (outcome instanceof CommitOutcome.Rejected rejected && rejected.code() == ErrorCode.DELIVERY_LOST);
@@ -223,7 +232,7 @@ public final class SessionWork {
         });
     }
 
-    /** Acknowledges all that was presented and isn't yet. If that is refused it can be tried again. */
+    /** Acknowledges all presented deliveries. If the broker rejects this, the call can usually be retried. */
     public void acknowledgeAll() {
         List<ClientDelivery> all = allPresented();
         if (all.isEmpty()) {
@@ -242,18 +251,21 @@ public final class SessionWork {
         });
     }
 
-    /** The attempt at one delivery failed. */
+    /** Returns one delivery to its endpoint. The attempt is counted if the application has seen the message. */
     public void fail(ClientDelivery delivery) {
         forget(delivery);
         delivery.takeBack();
     }
 
-    /** All attempts not acknowledged failed [JMS 3.1 §6.2.11]. */
+    /** Fails all unacknowledged deliveries, so that they are redelivered [JMS 3.1 §6.2.11]. */
     public void recover() {
         allPresented().forEach(this::fail);
     }
 
-    /** Commits the session's transaction. What is not stored is rolled back: its messages are nowhere, its deliveries return counted. */
+    /**
+     * Commits the local transaction. If it is not stored, its sends are discarded and its deliveries are returned as
+     * failed attempts.
+     */
     public CommitOutcome commit() throws JMSException {
         if (branch.isJoined()) {
             throw new jakarta.jms.IllegalStateException(
@@ -286,7 +298,10 @@ public final class SessionWork {
         rollback();
     }
 
-    /** Drops the session's transaction; the client drops what it had buffered for those who took part. */
+    /**
+     * Rolls back the local transaction. Buffered messages of the consumers that took part are returned too, because the
+     * client library discards them.
+     */
     public void rollback() {
         List<ClientDelivery> deliveries;
         List<ConsumerLink> live;
@@ -300,8 +315,9 @@ public final class SessionWork {
     }
 
     /**
-     * The session ends: what isn't done comes to nothing; what a branch holds is the branch's. Returns when the acknowledgements under
-     * way are on disk; past the first that isn't stored none is waited for: what kept it keeps the others.
+     * Rolls back the local transaction and returns the unacknowledged deliveries. Work in an XA branch is not affected.
+     * Then waits for pending acknowledgements to be stored, but stops at the first failure, because the others would
+     * fail for the same reason.
      */
     public void close() {
         rollbackAtClose();

@@ -5,27 +5,27 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds receivers back while their connection is stopped: a receive waits until it is started again, as long as it would have waited
- * for a message [JMS 3.1 §6.1.5]. The client library, pulling, answers at once that there is none. Thread-safe.
+ * Blocks receive calls while their connection is stopped. A receive waits for the connection to start, up to its
+ * timeout [JMS 3.1 §6.1.5]. The client library in pull mode would return null immediately instead. Thread-safe.
  */
 public final class StartGate {
-    /** One receive of the library. */
+    /** A receive call of the client library. */
     public interface Receive<T> {
         /**
-         * Receives.
+         * Receives a message.
          *
-         * @param timeoutMillis more than 0, or negative for without limit; 0 where it doesn't wait
+         * @param timeoutMillis 0 not to wait, or negative to wait indefinitely
          */
         @Nullable
         T within(long timeoutMillis) throws JMSException;
     }
 
-    /** Throws if a consumer can't be asked for a message. */
+    /** A check that throws if the consumer cannot receive. */
     public interface Check {
         void run() throws JMSException;
     }
 
-    /** The receives of one consumer. */
+    /** Passes one consumer's receive calls through the gate. */
     public final class Receiver {
         private final Check usable;
         private final BooleanSupplier over;
@@ -35,19 +35,23 @@ public final class StartGate {
             this.over = over;
         }
 
-        /** @param timeoutMillis 0 or negative for without limit */
+        /**
+         * @param timeoutMillis 0 or negative to wait indefinitely
+         */
         public <T> @Nullable T receive(long timeoutMillis, Receive<T> receive) throws JMSException {
             usable.run();
             return StartGate.this.receive(timeoutMillis == 0 ? -1 : timeoutMillis, over, receive);
         }
 
-        /** @param timeoutMillis 0 for at once, negative for without limit, as the library has it here */
+        /**
+         * @param timeoutMillis 0 not to wait, or negative to wait indefinitely, as in the library's {@code receiveBody}
+         */
         public <T> @Nullable T receiveBody(long timeoutMillis, Receive<T> receive) throws JMSException {
             usable.run();
             return timeoutMillis == 0 ? receive.within(0) : StartGate.this.receive(timeoutMillis, over, receive);
         }
 
-        /** The consumer has ended, perhaps. */
+        /** Wakes waiting calls, so that they notice if the consumer was closed. */
         public void wake() {
             StartGate.this.wake();
         }
@@ -56,14 +60,17 @@ public final class StartGate {
     private static final long OVER = -1;
 
     private boolean open;
-    /** How often it was closed: what the library said while it was may be void, even if it is open again. */
+    /**
+     * The number of times that the gate has closed. If it changes during a receive, a null result may be due to the
+     * stop, so the receive is repeated.
+     */
     private long closings;
 
     /**
-     * For one consumer.
+     * Creates the receiver for one consumer.
      *
-     * @param usable throws if it is closed or has a listener
-     * @param over whether it was closed
+     * @param usableCheck throws if the consumer is closed or has a listener
+     * @param consumerClosed returns whether the consumer is closed
      */
     public Receiver receiver(Check usable, BooleanSupplier over) {
         return new Receiver(usable, over);
@@ -82,9 +89,9 @@ public final class StartGate {
     /**
      * Receives while the gate is open.
      *
-     * @param timeoutMillis more than 0, or negative for without limit
-     * @param over whether the receiver was closed
-     * @return null if nothing came in time, the receiver was closed, or the thread interrupted
+     * @param timeoutMillis positive, or negative to wait indefinitely
+     * @param consumerClosed returns whether the consumer is closed
+     * @return null if no message arrived in time, the consumer was closed or the thread was interrupted
      */
     private <T> @Nullable T receive(long timeoutMillis, BooleanSupplier over, Receive<T> receive) throws JMSException {
         long startNanos = System.nanoTime();
@@ -102,7 +109,7 @@ public final class StartGate {
         }
     }
 
-    /** What is left of the time, more than 0, or 0 if it is over; negative without limit. */
+    /** Returns the remaining time: 0 if the timeout has passed, or a negative number if there is no timeout. */
     private static long left(long timeoutMillis, long startNanos) {
         return timeoutMillis < 0
                 ? timeoutMillis
@@ -116,7 +123,8 @@ public final class StartGate {
     /**
      * Waits until the gate is open.
      *
-     * @return how often it was closed until then, or {@link #OVER} if before that the time or the receiver is over, or the thread interrupted
+     * @return the number of times that the gate has closed, or {@link #ABORTED} if the timeout passed, the consumer was
+     *     closed or the thread was interrupted
      */
     private synchronized long await(long timeoutMillis, BooleanSupplier over) {
         long startNanos = System.nanoTime();

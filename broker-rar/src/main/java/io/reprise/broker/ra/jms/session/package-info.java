@@ -1,4 +1,4 @@
-/** What a session does in the broker: receiving, acknowledging, sending and transactions. */
+/** The provider's implementation of a session: receiving, acknowledging, sending and transactions. */
 @NullMarked
 package io.reprise.broker.ra.jms.session;
 
