@@ -4,11 +4,14 @@ import io.reprise.broker.model.management.Statistic;
 import java.lang.reflect.RecordComponent;
 import java.util.Map;
 
-/** Statistics records as attributes: the components' names are the API's names, so that none can be forgotten. Stateless. */
+/**
+ * Converts statistics records to API attributes. Each record component becomes an attribute of the same name, so that
+ * none can be left out by mistake. Stateless.
+ */
 public final class Figures {
     private Figures() {}
 
-    /** Appends each component: numbers as Long, text as it is. */
+    /** Adds each component of the record. Numbers are converted to {@code Long}. */
     public static void addTo(Map<String, Object> attributes, Record figures) {
         for (RecordComponent component : figures.getClass().getRecordComponents()) {
             Object value = read(component, figures);

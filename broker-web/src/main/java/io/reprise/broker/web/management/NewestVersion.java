@@ -5,14 +5,17 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.web.condition.PreconditionFailed;
 import java.util.function.Supplier;
 
-/** Changes that are worked out on the version read, and again if another was quicker. Stateless. */
+/** Retries a read-modify-write operation that loses to a concurrent change. Stateless. */
 public final class NewestVersion {
-    /** Each that fails is another's change that succeeded. */
+    /** Every failed attempt means that a concurrent change succeeded. */
     private static final int ATTEMPTS = 1_000;
 
     private NewestVersion() {}
 
-    /** Tries again while others change or create the same object; each attempt looks at the caller's conditions anew. */
+    /**
+     * Runs the change, and retries it if another request changed or created the same object. Each attempt evaluates the
+     * request's preconditions again.
+     */
     public static <T> T on(Supplier<T> change) {
         for (int attempt = 1; ; attempt++) {
             try {

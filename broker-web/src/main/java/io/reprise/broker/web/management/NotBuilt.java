@@ -15,7 +15,10 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 
-/** The collections of spec 5.1 that this version does not have: refused by name, so that a tool can tell them from a typing error. */
+/**
+ * Rejects requests for SEMP collections that this version does not support. They are reported as unsupported, so that a
+ * tool can distinguish them from a mistyped path.
+ */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class NotBuilt {

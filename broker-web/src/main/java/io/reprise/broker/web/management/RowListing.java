@@ -9,15 +9,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A small collection that is read when the query is known to be right: a wrong query of what does not exist is told what is wrong with the
- * query. Of one request; not thread-safe.
+ * A small collection that is loaded lazily, after the query has been validated. An invalid query on a missing object
+ * therefore reports the query's error. Used for one request; not thread-safe.
  */
 public final class RowListing implements Listing {
     private final Columns columns;
     private final Supplier<List<Row>> source;
     private @Nullable List<Row> rows;
 
-    /** @param source asked once; may throw NOT_FOUND */
+    /**
+     * @param source called at most once; may throw NOT_FOUND
+     */
     public RowListing(Columns columns, Supplier<List<Row>> source) {
         this.columns = columns;
         this.source = source;

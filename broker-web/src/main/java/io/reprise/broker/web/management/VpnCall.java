@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a call about something of a VPN says in its path and headers. Made by the HTTP layer for each request. */
+/** The path and headers of a request for an object in a VPN. JAX-RS creates one per request. */
 public class VpnCall {
     public static final String VPN_NAME = "msgVpnName";
 
@@ -45,17 +45,17 @@ public class VpnCall {
                 Objects.requireNonNull(uri, "not injected"));
     }
 
-    /** What it says of the version of {@code subject}. */
+    /** Returns the request's conditional headers. The description names the object in error messages. */
     public final Preconditions preconditions(String subject) {
         return new Preconditions(Objects.requireNonNull(headers, "not injected"), subject);
     }
 
-    /** The address of something of this VPN. */
+    /** Returns the URL of a resource in this VPN. */
     public final String link(String api, String... further) {
         return semp().link(path(api, further));
     }
 
-    /** Its links, as {@link SempCall#links} says. */
+    /** Returns the links of a resource in this VPN; see {@link SempCall#links}. */
     public final Map<String, String> links(List<String> collections, String api, String... further) {
         return semp().links(collections, path(api, further));
     }
@@ -64,17 +64,19 @@ public class VpnCall {
         return Stream.concat(Stream.of(api, "msgVpns", vpn), Stream.of(further)).toArray(String[]::new);
     }
 
-    /** Whether the caller may see payloads (spec 5.4). */
+    /** Returns whether the caller may see message payloads. */
     public final boolean showsPayloads() {
         return showsPayloads(Objects.requireNonNull(caller, "not injected"));
     }
 
-    /** The same of any caller. */
+    /** Returns whether the given caller may see message payloads. */
     public static boolean showsPayloads(SecurityContext caller) {
         return List.of(Roles.ADMIN, Roles.BROWSE).stream().anyMatch(caller::isUserInRole);
     }
 
-    /** The caller of a singleton, for a method whose roles have already authorized the request. */
+    /**
+     * Returns the {@link Caller} to pass to a singleton, from a method whose roles have already authorized the request.
+     */
     public final Caller management() {
         return Caller.management(vpn);
     }

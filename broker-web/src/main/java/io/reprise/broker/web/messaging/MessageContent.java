@@ -14,22 +14,24 @@ import java.io.InputStream;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a request has the message hold: a payload, or a CloudEvent in binary or structured mode (spec 5.2). One thread. */
+/** The content of a publish request: a plain payload, or a CloudEvent in binary or structured mode. Not thread-safe. */
 sealed interface MessageContent {
-    /** Whether it is a CloudEvent. */
+    /** Returns whether the content is a CloudEvent. */
     boolean isEvent();
 
     /**
-     * Puts it into the message.
+     * Adds the content to the message.
      *
-     * @throws BrokerException MESSAGE_TOO_BIG, PARSE_ERROR, or INVALID_PARAMETER if text is not in its charset
+     * @throws BrokerException MESSAGE_TOO_BIG, PARSE_ERROR, or INVALID_PARAMETER if the text is not valid in its
+     *     charset
      */
     void applyTo(MessageBuilder message);
 
     /**
-     * Reads what the headers say; what is wrong goes to {@code problems}.
+     * Determines the kind of content from the headers, and adds validation errors to {@code problems}.
      *
-     * @throws BrokerException MESSAGE_TOO_BIG, PARSE_ERROR of an event in structured mode, which is read at once
+     * @throws BrokerException MESSAGE_TOO_BIG or PARSE_ERROR for an event in structured mode, whose body is read
+     *     immediately
      */
     static MessageContent read(HttpHeaders request, InputStream body, Problems problems) {
         MultivaluedMap<String, String> headers = request.getRequestHeaders();
@@ -45,7 +47,10 @@ sealed interface MessageContent {
         return new Structured(event);
     }
 
-    /** A structured event's headers may say again what is in it [CloudEvents HTTP binding 1.0.2 §3.2.2]. */
+    /**
+     * The headers of a structured event may repeat its attributes, but must have the same values [CloudEvents HTTP
+     * binding 1.0.2 §3.2.2].
+     */
     private static void requireSame(String name, String value, CloudEvent event, Problems problems) {
         String inside = event.attributes().get(name);
         if (!value.equals(inside)) {
@@ -57,9 +62,9 @@ sealed interface MessageContent {
     }
 
     /**
-     * A body that is the payload.
+     * A request body that is the message's payload.
      *
-     * @param event the event whose data it is, if it is one's
+     * @param event the CloudEvent, if the body is the data of an event in binary mode
      */
     record Payload(
             Optional<CloudEvent> event,
@@ -78,7 +83,7 @@ sealed interface MessageContent {
         }
     }
 
-    /** A body that holds event and data. */
+    /** A request body that contains both a CloudEvent and its data. */
     record Structured(StructuredEvent event) implements MessageContent {
         @Override
         public boolean isEvent() {

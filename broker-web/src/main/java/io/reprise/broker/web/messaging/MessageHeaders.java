@@ -16,8 +16,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the request's headers say about the message, in the names of Solace REST messaging (spec 5.2). Headers that start with
- * {@code Solace-} or {@code Reprise-} and are not known are refused, as are those known and not offered. Built by one thread.
+ * The message fields given in a request's headers, under the names of Solace REST messaging. Unknown or unsupported
+ * headers that start with {@code Solace-} or {@code Reprise-} are rejected. Not thread-safe.
  */
 final class MessageHeaders {
     private static final String USER_PROPERTY = "solace-user-property-";
@@ -39,7 +39,7 @@ final class MessageHeaders {
         this.problems = problems;
     }
 
-    /** Reads them; what is wrong goes to {@code problems}. */
+    /** Parses the headers, and adds any errors to {@code problems}. */
     static MessageHeaders read(MultivaluedMap<String, String> headers, Problems problems) {
         MessageHeaders result = new MessageHeaders(problems);
         headers.forEach(result::readHeader);
@@ -48,7 +48,10 @@ final class MessageHeaders {
         return result;
     }
 
-    /** Puts them into the message; what was not said gets what a sender would give. */
+    /**
+     * Sets the fields on the message. A missing message id is generated, and a missing timestamp becomes the current
+     * time.
+     */
     void applyTo(MessageBuilder builder, long nowMillis) {
         builder.deliveryMode(deliveryMode);
         builder.messageId(messageId == null ? "ID:" + UUID.randomUUID() : messageId);
@@ -70,7 +73,9 @@ final class MessageHeaders {
         properties.forEach(property -> builder.property(property.name(), property.value()));
     }
 
-    /** An event's attributes are properties; the headers must not name the same ones. */
+    /**
+     * Rejects user properties that could collide with a CloudEvent's attributes, which are also stored as properties.
+     */
     void refuseEventProperties() {
         for (UserProperty property : properties) {
             if (property.name().startsWith(CloudEvent.PROPERTY_PREFIX)) {
@@ -159,7 +164,7 @@ final class MessageHeaders {
         }
     }
 
-    /** A direct message is neither acknowledged nor deduplicated (spec 1.5). */
+    /** Rejects a publisher sequence on a direct message, which is neither acknowledged nor deduplicated. */
     private void requireAnswerForStamp() {
         if (publisherSequence != null && !deliveryMode.isGuaranteed()) {
             problems.refuse(
@@ -181,7 +186,7 @@ final class MessageHeaders {
                 return number;
             }
         } catch (NumberFormatException notANumber) {
-            // told below, as a number out of range is
+            // Reported below, in the same way as a number that is out of range.
         }
         problems.refuse("header " + name, "'" + value + "'", "0–" + max);
         return null;

@@ -30,8 +30,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Sends one message to a topic or a queue (spec 5.2). 200 means stored durably, of a direct message that it was handed over; any other
- * status means that the message is nowhere, but 504, after which it is to be sent again with its publisher sequence.
+ * Publishes one message to a topic or a queue. Status 200 means that the message is stored durably or, for a direct
+ * message, that the broker has received it. After 504 the outcome is unknown, and the client should resend the message
+ * with the same publisher sequence. Any other status means that the message was not published.
  */
 @Path("rest/v1/{vpn}")
 public final class PublishResource extends EngineResource {
@@ -91,7 +92,7 @@ public final class PublishResource extends EngineResource {
         return Map.of("direct", true);
     }
 
-    /** The destination's name, or why it is none. */
+    /** Supplies the destination's topic, or throws if its name is invalid. */
     @FunctionalInterface
     private interface Destination {
         TopicName topic();

@@ -11,10 +11,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user property from a header {@code Solace-User-Property-<name>: <value>[; type=<type>]}. Unsigned types, which Java has not,
- * become the next larger signed one; names that start with {@code JMS} belong to Jakarta Messaging [JMS 3.1 §3.5.1].
+ * A user property from a header {@code Solace-User-Property-<name>: <value>[; type=<type>]}. Java has no unsigned
+ * types, so those become the next larger signed type. Names that start with {@code JMS} are reserved by Jakarta
+ * Messaging [JMS 3.1 §3.5.1].
  *
- * @param value of one of the types a message's properties have
+ * @param value a value of one of the message property types
  */
 record UserProperty(String name, Object value) {
     private static final Pattern TYPED = Pattern.compile("(.*?)\\s*;\\s*type=([A-Za-z0-9]+)\\s*", Pattern.DOTALL);
@@ -22,7 +23,7 @@ record UserProperty(String name, Object value) {
     private static final String TYPES =
             "string, bool, int8, int16, int32, int64, uint8, uint16, uint32, uint64, float, double, wchar";
 
-    /** Reads one; empty, with a word to {@code problems}, if it is refused. */
+    /** Parses a property. If it is invalid, adds an error to {@code problems} and returns empty. */
     static Optional<UserProperty> read(String name, String headerValue, Problems problems) {
         String what = "user property '" + name + "'";
         if (name.isEmpty()) {
@@ -61,7 +62,7 @@ record UserProperty(String name, Object value) {
         return Optional.ofNullable(value);
     }
 
-    /** The value, or null if the text is none of that type. */
+    /** Returns the parsed value, or null if the text is not valid for the type. */
     private static @Nullable Object parse(String text, String type) {
         try {
             return switch (type) {

@@ -1,4 +1,4 @@
-/** Sending over HTTP (spec 5.2). */
+/** Publishing over HTTP; see docs/http-messaging.md. */
 @NullMarked
 package io.reprise.broker.web.messaging;
 

@@ -10,8 +10,8 @@ import java.io.InputStream;
 import java.util.Objects;
 
 /**
- * The OpenAPI document of this API (spec 5.1), for everybody who is authenticated ({@code web.xml}). It is {@code docs/openapi.json},
- * which a test holds against the resources.
+ * Serves the API's OpenAPI document to any authenticated user (see {@code web.xml}). The document is {@code
+ * docs/openapi.json}, which a test compares with the resources.
  */
 @Path("openapi.json")
 public final class OpenApiResource {

@@ -1,4 +1,4 @@
-/** The description of this API for tools (spec 5.1). */
+/** Serves the OpenAPI document. */
 @NullMarked
 package io.reprise.broker.web.openapi;
 

@@ -21,8 +21,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue that messages are taken from: one flow with one receiver, bound again when the broker has ended it and nothing of it is being
- * posted any more. One thread at a time, but {@link #end}, which any thread may call.
+ * A delivery point's binding to a queue: one flow with one receiver. If the broker ends the flow, the queue is bound
+ * again once its requests in flight have finished. Used by one thread at a time, except for {@link #terminate}, which
+ * any thread may call.
  */
 final class Binding implements ConsumerHandler {
     private static final System.Logger LOG = SafeLogger.of(Binding.class);
@@ -69,7 +70,7 @@ final class Binding implements ConsumerHandler {
         inFlight--;
     }
 
-    /** Binds it if it is not bound, and can be. */
+    /** Binds to the queue, unless it is already bound or still has requests in flight. */
     void bind(BrokerSpi broker, Caller caller, Executor executor) {
         if (bound || inFlight > 0) {
             return;
@@ -92,7 +93,7 @@ final class Binding implements ConsumerHandler {
         }
     }
 
-    /** It gives no messages until it is bound again. */
+    /** Records that the flow is lost. No messages are taken until the queue is bound again. */
     void lost(String reason) {
         bound = false;
         figures.down(reason, services.clock().instant());
@@ -141,7 +142,7 @@ final class Binding implements ConsumerHandler {
         return Objects.requireNonNull(receiver);
     }
 
-    /** No more messages; those being posted may still be settled. */
+    /** Stops taking messages. Messages in flight can still be settled. */
     void close() {
         bound = false;
         figures.off();
@@ -151,7 +152,7 @@ final class Binding implements ConsumerHandler {
         }
     }
 
-    /** The end: what is being posted returns, counted. */
+    /** Closes the flow and the receiver. Messages in flight return to the queue, and their attempts are counted. */
     void end() {
         ConsumerFlow openFlow = flow;
         CreditReceiver open = receiver;

@@ -21,9 +21,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A REST delivery point at work: takes messages of its queues, each in turn, while a target has room, posts them and settles them as the
- * answers say. What happens is told to it ({@link #tell}) and done in its {@link SerialWork}, one thing after the other, on the server's
- * threads; none waits for a target. An administrator set it up, and it may what he may: access rules don't bind it.
+ * A running REST delivery point. While a target has capacity, it takes messages from its queues in round-robin order,
+ * posts them, and settles them according to the responses.
+ *
+ * <p>Events are queued with {@link #submit} and handled one at a time by a {@link SerialWork} on the server's threads,
+ * which never wait for a target. Access rules do not apply, because an administrator configured the delivery point.
  */
 final class DeliveryPoint {
     private static final System.Logger LOG = SafeLogger.of(DeliveryPoint.class);
@@ -65,7 +67,10 @@ final class DeliveryPoint {
         return MemoryBudget.of(of).open(MemoryUse.UNSETTLED, reason -> tell(this::shed));
     }
 
-    /** Its requests return uncounted, and it continues with a new account. */
+    /**
+     * Aborts all requests to free memory, and continues with a new account. The messages return without counting an
+     * attempt.
+     */
     private void shed() {
         posts.forEach(Post::shed);
         memory = openAccount(broker);
@@ -83,12 +88,12 @@ final class DeliveryPoint {
         return new ClientIdentity(clientName(), ClientIdentity.IN_SERVER, true);
     }
 
-    /** Whether it has ended: nothing of it is being posted. */
+    /** Returns whether the delivery point has stopped and has no requests in flight. */
     boolean hasEnded() {
         return ended;
     }
 
-    /** Has something done, soon. Returns at once. */
+    /** Queues a task for the serial executor. Does not block. */
     private void tell(Runnable what) {
         synchronized (told) {
             told.add(what);
@@ -102,12 +107,12 @@ final class DeliveryPoint {
         }
     }
 
-    /** Time has passed. Returns at once. */
+    /** Triggers the periodic check of timeouts, bindings and targets. Does not block. */
     void tick() {
         tell(this::look);
     }
 
-    /** Takes no more messages; those being posted are still settled, and then it has ended. Returns at once. */
+    /** Stops taking messages, and ends the delivery point once those in flight are settled. Does not block. */
     void retire() {
         tell(() -> {
             retiring = true;
@@ -115,7 +120,7 @@ final class DeliveryPoint {
         });
     }
 
-    /** Ends it here and now: what is being posted returns, counted. */
+    /** Stops immediately. Messages in flight return to their queues, and their attempts are counted. */
     void stop() {
         ended = true;
         memory.close();
@@ -152,7 +157,7 @@ final class DeliveryPoint {
             targets.forEach(Target::look);
         }
         if (ended) {
-            bindings.forEach(Binding::end); // what was bound while another thread stopped it
+            bindings.forEach(Binding::end); // another thread may have called stop() during the binding
         }
     }
 
@@ -193,7 +198,7 @@ final class DeliveryPoint {
         }
     }
 
-    /** False if no queue has a message. */
+    /** Posts the next message. Returns false if no queue has one. */
     private boolean sendNext(Target target, InetAddress address) {
         for (int tried = 0; tried < bindings.size(); tried++) {
             Binding binding = bindings.get(Math.floorMod(nextBinding++, bindings.size()));
@@ -265,7 +270,10 @@ final class DeliveryPoint {
         post.settle(Outcome.RELEASE);
     }
 
-    /** The line after which the message is done: what its target has, and this does not reach, is posted again. */
+    /**
+     * Acknowledges a message that the target has accepted. If the broker fails before this is stored, the message is
+     * posted again.
+     */
     private void acknowledge(Post post) {
         try {
             post.settle(Outcome.ACCEPT)
@@ -285,7 +293,10 @@ final class DeliveryPoint {
         }
     }
 
-    /** Counted, delayed, and after the last attempt allowed dead-lettered, as the queue says. */
+    /**
+     * Counts a failed attempt. The queue's settings determine the redelivery delay and when the message is
+     * dead-lettered.
+     */
     private void failed(Post post, String reason) {
         LOG.log(
                 System.Logger.Level.DEBUG,

@@ -12,9 +12,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Every REST delivery point at work in this server: looks once a second at what is configured, and ends and begins what differs. One whose
- * configuration has changed is retired first, and the new one begins when nothing of the old is being posted. A VPN that is not served
- * here has none. {@link #tick} and {@link #stop} may be called by any thread.
+ * Manages the running REST delivery points of this server. Once a second, it compares them with the configuration, and
+ * starts or stops those that differ. After a configuration change, the new instance starts only when the old one has no
+ * requests in flight. Delivery points run only for the VPNs that this server owns. Any thread may call {@link #tick}
+ * and {@link #stop}.
  */
 final class DeliveryPoints {
     private static final System.Logger LOG = SafeLogger.of(DeliveryPoints.class);
@@ -31,12 +32,11 @@ final class DeliveryPoints {
         this.work = new SerialWork(services.executor(), this::step);
     }
 
-    /** Whose delivery points they are. */
     BrokerSpi broker() {
         return broker;
     }
 
-    /** Time has passed. Returns at once. */
+    /** Triggers a comparison with the configuration. Does not block. */
     void tick() {
         work.signal();
     }
@@ -85,7 +85,7 @@ final class DeliveryPoints {
         return plan.vpn() + "/" + plan.name().name();
     }
 
-    /** Ends them all. */
+    /** Stops all delivery points immediately. */
     synchronized void stop() {
         stopped = true;
         running.forEach(DeliveryPoint::stop);

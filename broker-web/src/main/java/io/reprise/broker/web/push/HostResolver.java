@@ -3,9 +3,9 @@ package io.reprise.broker.web.push;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 
-/** Asks for the addresses of a host. May block, as name servers do. Thread-safe. */
+/** Resolves a host name. Thread-safe; may block. */
 @FunctionalInterface
 public interface HostResolver {
-    /** One and more. */
+    /** Returns at least one address. */
     InetAddress[] resolve(String host) throws UnknownHostException;
 }

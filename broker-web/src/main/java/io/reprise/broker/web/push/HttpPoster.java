@@ -37,16 +37,16 @@ import org.apache.hc.core5.reactor.IOReactorConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests and tells how they ended, without a thread for each: the one place that knows the HTTP client. It never follows a
- * redirect, never sends a request twice, keeps no cookies, asks no proxy and no name server. Thread-safe.
+ * Sends webhook requests asynchronously and reports their outcomes. This is the only class that uses the HTTP client.
+ * It does not follow redirects, retry, keep cookies, use a proxy or resolve host names. Thread-safe.
  */
 final class HttpPoster implements AutoCloseable {
     private static final String EXCHANGE = "reprise.exchange";
 
-    /** Who limits connections are the targets, each for itself. */
+    /** Effectively unlimited, because each target limits its own connections. */
     private static final int NO_LIMIT = 100_000;
 
-    /** An answer's head is kept in memory; one without end must not fill it. */
+    /** Limits the response headers, which are kept in memory. */
     private static final Http1Config LIMITS = Http1Config.custom()
             .setMaxLineLength(65_536)
             .setMaxHeaderCount(1_000)
@@ -55,7 +55,9 @@ final class HttpPoster implements AutoCloseable {
     private final CloseableHttpAsyncClient client;
     private volatile @Nullable Error failure;
 
-    /** @param threads the server's: one thread looks after all connections */
+    /**
+     * @param threads the server's thread factory; one I/O thread serves all connections
+     */
     HttpPoster(ThreadFactory threads) {
         client = HttpAsyncClientBuilder.create()
                 .setThreadFactory(work -> threads.newThread(() -> runWatched(work)))
@@ -98,13 +100,15 @@ final class HttpPoster implements AutoCloseable {
         }
     }
 
-    /** The error that ended one of its threads, after which it sends nothing. */
+    /**
+     * Returns the error that terminated one of the client's threads, or null. No requests are sent after such an error.
+     */
     @Nullable
     Error failure() {
         return failure;
     }
 
-    /** The last step before the request is written: there is a connection, with TLS if it is https. */
+    /** Runs just before the request is written, when the connection and any TLS session are established. */
     private static void connected(
             HttpRequest request,
             AsyncEntityProducer body,
@@ -120,10 +124,10 @@ final class HttpPoster implements AutoCloseable {
     }
 
     /**
-     * Sends one.
+     * Sends a request.
      *
-     * @param ended called once, by a thread that must not be held
-     * @return what breaks it off, if it has not ended
+     * @param onComplete called once, on a thread that must not be blocked
+     * @return an action that aborts the request if it has not completed
      */
     Runnable post(PostRequest request, Consumer<PostOutcome> ended) {
         HttpHost host =
@@ -146,27 +150,29 @@ final class HttpPoster implements AutoCloseable {
         };
     }
 
-    /** Whatever is being sent is broken off. */
+    /** Closes the client, and aborts the requests in flight. */
     @Override
     public void close() {
         client.close(CloseMode.IMMEDIATE);
     }
 
-    /** One request on its way. Thread-safe: whether it is sent at all is settled once, by who comes first. */
+    /** One request in flight. Thread-safe: the first of connecting and aborting decides whether the request is sent. */
     private static final class Exchange implements FutureCallback<Message<HttpResponse, Void>> {
         private final Consumer<PostOutcome> ended;
 
-        /** What holds its connection; null until there is one. Guarded by this. */
+        /** Holds the connection; null until one is established. Guarded by this. */
         private @Nullable AsyncExecRuntime runtime;
 
-        /** It ended before there was one: nothing of it may be sent any more. Guarded by this. */
+        /**
+         * Set if the exchange ended before it had a connection, so that the request must not be sent. Guarded by this.
+         */
         private boolean unsent;
 
         Exchange(Consumer<PostOutcome> ended) {
             this.ended = ended;
         }
 
-        /** Returns whether it may be sent now. */
+        /** Records the connection, and returns whether the request may be sent. */
         synchronized boolean begin(AsyncExecRuntime connected) {
             if (!unsent) {
                 runtime = connected;
@@ -216,8 +222,9 @@ final class HttpPoster implements AutoCloseable {
         }
 
         /**
-         * The client tells of a cancelled request at once, but cancels only what it did last: the setting up of the connection, if
-         * its two threads noted that after the request. Without effect if the connection was given back.
+         * Closes the connection. The client reports a cancellation immediately, but cancels only the last operation
+         * that it registered. Its two threads can race, so that may be the connection setup instead of the request. Has
+         * no effect if the connection has been returned to the pool.
          */
         void disconnect() {
             AsyncExecRuntime connected = begun();

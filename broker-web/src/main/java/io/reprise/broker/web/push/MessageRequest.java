@@ -18,8 +18,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message as headers and a body, in the names by which it could be sent to this broker again (spec 5.2); a CloudEvent in binary mode.
- * What can't stand in a header is left out, and named in {@code Reprise-Omitted}. One thread.
+ * Converts a message to the headers and body of a webhook request. The header names are those of the broker's own
+ * publish API, and a CloudEvent is sent in binary mode. Fields that are not valid in a header are left out and listed
+ * in {@code Reprise-Omitted}. Not thread-safe.
  */
 final class MessageRequest {
     private static final Pattern NAME = Pattern.compile("[!#$%&'*+.^_`|~0-9A-Za-z-]+");
@@ -34,7 +35,7 @@ final class MessageRequest {
         this.message = message;
     }
 
-    /** The headers of a delivery, {@code Content-Type} included. */
+    /** Returns the headers for a delivery, including {@code Content-Type}. */
     static List<Map.Entry<String, String>> headers(Delivery delivery) {
         MessageRequest request = new MessageRequest(delivery.message());
         request.putContentType();
@@ -50,7 +51,7 @@ final class MessageRequest {
         return request.headers;
     }
 
-    /** The body: as it was sent; of a Jakarta Messaging map or stream its JSON. */
+    /** Returns the body as it was published, or as JSON for a Jakarta Messaging map or stream message. */
     static byte[] body(Message message) {
         return OriginalEncoding.of(message)
                 .map(original -> original.restore(message.body()))
@@ -110,7 +111,10 @@ final class MessageRequest {
         });
     }
 
-    /** The value, with its type where that is not text; null if a header has no form for it. */
+    /**
+     * Formats a property value, with a type suffix unless it is plain text. Returns null if the type has no header
+     * form.
+     */
     private static @Nullable String typed(Object value) {
         String type = type(value);
         if (type == null) {
@@ -152,7 +156,9 @@ final class MessageRequest {
         }
     }
 
-    /** A sender's text could hold line breaks, and with them headers of its own [RFC 9110 §5.5]. */
+    /**
+     * Adds a header if it is valid. A line break in a publisher's text would otherwise inject headers [RFC 9110 §5.5].
+     */
     private void put(String name, @Nullable String value) {
         boolean property = name.startsWith("Solace-User-Property-");
         if (value == null && !property) {

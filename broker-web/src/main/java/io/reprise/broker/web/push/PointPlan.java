@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A REST delivery point as configured, with all that belongs to it: two that are equal work alike. Immutable.
+ * The configuration of a REST delivery point and its child objects. Equal configurations behave identically. Immutable.
  *
- * @param consumers in the order of names
- * @param bindings in the order of names
+ * @param consumers in name order
+ * @param bindings in name order
  */
 record PointPlan(String vpn, ObjectView point, List<ObjectView> consumers, List<ObjectView> bindings) {
     private static final int PAGE = 1_000;
 
-    /** All of a VPN. */
+    /** Reads the configurations of all delivery points in a VPN. */
     static List<PointPlan> of(String vpn, VpnObjects objects) {
         return all(objects, ObjectKind.REST_DELIVERY_POINT, "").stream()
                 .map(point -> new PointPlan(
@@ -48,7 +48,7 @@ record PointPlan(String vpn, ObjectView point, List<ObjectView> consumers, List<
         return point.values().get(RestDeliveryPointAttributes.ENABLED);
     }
 
-    /** Itself and what belongs to it. */
+    /** Returns the names of the delivery point and its child objects. */
     Stream<ObjectName> names() {
         return Stream.concat(Stream.of(point), Stream.concat(consumers.stream(), bindings.stream()))
                 .map(ObjectView::name);

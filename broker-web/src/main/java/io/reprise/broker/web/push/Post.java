@@ -7,7 +7,7 @@ import io.reprise.broker.model.spi.management.PushFigures;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import java.util.List;
 
-/** One message on its way. One thread at a time. */
+/** One message that is being posted to a target. Used by one thread at a time. */
 final class Post {
     private final Target target;
     private final Binding binding;
@@ -18,7 +18,9 @@ final class Post {
     private Runnable breaker = () -> {};
     private boolean shed;
 
-    /** @param figures where it counts */
+    /**
+     * @param counters the counters that this request updates
+     */
     Post(
             Target target,
             Binding binding,
@@ -61,17 +63,17 @@ final class Post {
         figures.forEach(PushFigures::taken);
     }
 
-    /** It is on its way, and can be broken off by that. */
+    /** Records the action that aborts the request, once it has been sent. */
     void sent(Runnable by) {
         breaker = by;
     }
 
-    /** Its time is over. Without effect on one that is answered already. */
+    /** Aborts the request. Has no effect if the response has already arrived. */
     void breakOff() {
         breaker.run();
     }
 
-    /** Breaks it off because the broker needs the memory. */
+    /** Aborts the request because the broker needs the memory. */
     void shed() {
         shed = true;
         breakOff();

@@ -1,16 +1,16 @@
 package io.reprise.broker.web.push;
 
-/** How the posting of a message ended. */
+/** The outcome of a webhook request. */
 sealed interface PostOutcome {
-    /** 2xx: the target has it. */
+    /** The target accepted the message with a 2xx status. */
     record Taken() implements PostOutcome {}
 
-    /** The request was sent, or begun to be, and not answered with 2xx: a failed attempt. */
+    /** The request was sent, at least in part, but got no 2xx response. This counts as a failed attempt. */
     record Failed(String reason) implements PostOutcome {}
 
     /** The target asked for a pause, with 429, or with 503 and {@code Retry-After}. The attempt is not counted. */
     record Throttled(String reason, RetryAfter retryAfter) implements PostOutcome {}
 
-    /** There was no connection on which to send it: the target has not seen a byte of it. */
+    /** No connection could be established, so the target has received nothing. */
     record Unreached(String reason) implements PostOutcome {}
 }

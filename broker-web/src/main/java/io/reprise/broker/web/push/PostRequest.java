@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One message as a request.
+ * The HTTP request for one message.
  *
- * @param tls whether it is https
- * @param host the target's name, for the request and its certificate
- * @param address to which it is sent: one that was checked
- * @param path path and query, URL-encoded
- * @param headers values are text without control characters, sent as UTF-8
+ * @param tls whether to use HTTPS
+ * @param host the target's host name, for the request and for certificate validation
+ * @param address the address to connect to, already checked against the allowed targets
+ * @param path the URL-encoded path and query
+ * @param headers the values contain no control characters, and are sent as UTF-8
  */
 record PostRequest(
         boolean tls,

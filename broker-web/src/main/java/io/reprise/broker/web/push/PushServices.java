@@ -7,9 +7,9 @@ import java.time.InstantSource;
 import java.util.concurrent.Executor;
 
 /**
- * What every delivery point works with.
+ * The dependencies that all delivery points share.
  *
- * @param executor the server's, for all that may block
+ * @param executor the server's executor, for all work that may block
  */
 record PushServices(
         HttpPoster poster,

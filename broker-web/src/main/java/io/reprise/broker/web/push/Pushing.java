@@ -24,13 +24,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has REST delivery points work as long as the application is there, on the broker's executors. Named in {@code web.xml}. Before the broker
- * has started, and when it has stopped, there are none.
+ * Runs the REST delivery points on the broker's executors while the web application is deployed. They run only while
+ * the broker is started. Registered in {@code web.xml}.
  */
 public final class Pushing implements ServletContextListener {
     private static final System.Logger LOG = SafeLogger.of(Pushing.class);
 
-    /** How soon a change of the configuration is followed, and how exactly time limits are kept. */
+    /** The interval at which configuration changes and timeouts are checked. */
     private static final long TICK_SECONDS = 1;
 
     private @Nullable ScheduledFuture<?> ticking;
@@ -53,7 +53,7 @@ public final class Pushing implements ServletContextListener {
                         InstantSource.system()));
     }
 
-    /** What it needs of the server. */
+    /** The services that the server provides. */
     public record Parts(
             Executor work,
             ScheduledExecutorService ticks,
@@ -63,7 +63,7 @@ public final class Pushing implements ServletContextListener {
             SecretSource secrets,
             InstantSource clock) {}
 
-    /** The same with parts of one's own. */
+    /** Starts with the given dependencies instead of the server's. */
     public void start(BrokerSource source, Parts parts) {
         HttpPoster made = new HttpPoster(parts.threads());
         poster = made;
@@ -71,7 +71,7 @@ public final class Pushing implements ServletContextListener {
                 .scheduleAtFixedRate(() -> tick(source, parts, made), TICK_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** A timer's task that throws is never run again. */
+    /** Catches exceptions, because a scheduled task that throws is never run again. */
     private void tick(BrokerSource source, Parts parts, HttpPoster made) {
         try {
             DeliveryPoints current = current(source, parts, made);
@@ -87,7 +87,10 @@ public final class Pushing implements ServletContextListener {
         }
     }
 
-    /** Those of the broker that there is now. */
+    /**
+     * Returns the delivery points of the current broker, and replaces them if the broker has changed. Returns null if
+     * there is no broker or this listener has stopped.
+     */
     private synchronized @Nullable DeliveryPoints current(BrokerSource source, Parts parts, HttpPoster made) {
         BrokerSpi broker = brokerOrNull(source);
         DeliveryPoints before = points;

@@ -11,10 +11,10 @@ record RetryAfter(String text) {
     /** Throttled attempts are not counted, so only this prevents a tight loop. */
     private static final long MIN_SECONDS = 1;
 
-    /** Limits how long one wrong answer can stop deliveries. */
+    /** Limits how long one incorrect response can stop deliveries. */
     private static final long MAX_SECONDS = 3_600;
 
-    /** How long to wait, within the limits; empty if the value is missing or malformed. */
+    /** Returns how long to wait, within the limits; empty if the value is missing or malformed. */
     Optional<Duration> delay(Instant now) {
         try {
             long seconds = text.matches("\\d{1,18}")

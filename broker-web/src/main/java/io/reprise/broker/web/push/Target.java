@@ -18,8 +18,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A REST consumer that messages are posted to: whether there is room for one more, and to which address. While it can't be reached it is
- * left alone for {@code retryDelay}, and then tried with one message. One thread at a time.
+ * A REST consumer, which is the target of webhook requests. Decides whether another request may be sent, and to which
+ * address. An unreachable target gets no requests for {@code retryDelay}, and is then probed with a single message.
+ * Used by one thread at a time.
  */
 final class Target {
     private static final System.Logger LOG = SafeLogger.of(Target.class);
@@ -57,7 +58,7 @@ final class Target {
         return lastReason;
     }
 
-    /** How long one request may take. */
+    /** Returns the time limit of one request. */
     Duration patience() {
         return Duration.ofSeconds(settings.get(RestConsumerAttributes.MAX_POST_WAIT_TIME));
     }
@@ -70,7 +71,7 @@ final class Target {
         inFlight--;
     }
 
-    /** Where to send one more message; null if it is to have none now. */
+    /** Returns the address for the next request, or null if no request may be sent now. */
     @Nullable
     InetAddress room() {
         long connections = down ? 1 : settings.get(RestConsumerAttributes.OUTGOING_CONNECTION_COUNT);
@@ -80,7 +81,7 @@ final class Target {
         return free ? address() : null;
     }
 
-    /** Looks whether it could have messages, as far as that shows without any. */
+    /** Reports the target as up if it passes the checks that need no request. */
     void look() {
         if (room() != null && !down) {
             figures.up();
@@ -115,7 +116,7 @@ final class Target {
         return null;
     }
 
-    /** It answered, or at least took a request. */
+    /** Records that the target responded, or at least received a request. */
     void reached() {
         if (services.clock().millis() < leftAloneUntilMillis) {
             return; // the request was sent before the back-off began
@@ -133,7 +134,7 @@ final class Target {
         figures.up();
     }
 
-    /** It can't be reached: nothing for {@code retryDelay}, another of its addresses then. */
+    /** Backs off for {@code retryDelay}, after which the host's next address is tried. */
     void unreachable(String reason) {
         turns++;
         backOff(reason, retryDelay());
@@ -151,7 +152,7 @@ final class Target {
     }
 
     private void backOff(String reason, Duration delay) {
-        if (down && !reason.equals(lastReason)) { // the first reason is the alarm's line
+        if (down && !reason.equals(lastReason)) { // the alarm logs the first reason
             LOG.log(
                     System.Logger.Level.WARNING,
                     "{0} of VPN ''{1}'': {2}",
@@ -172,7 +173,7 @@ final class Target {
         lastReason = reason;
     }
 
-    /** Nothing is posted to it any more. */
+    /** Clears the alarm and the status when the target is no longer used. */
     void off() {
         clearAlarm();
         figures.off();
@@ -187,7 +188,7 @@ final class Target {
                         services.clock().instant());
     }
 
-    /** A message as a request to it. */
+    /** Builds the request that posts a message to this target. */
     PostRequest request(InetAddress address, String path, Delivery delivery) {
         List<Map.Entry<String, String>> headers = new ArrayList<>(MessageRequest.headers(delivery));
         credentials.header().ifPresent(headers::add);

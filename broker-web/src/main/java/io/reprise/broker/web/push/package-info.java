@@ -1,4 +1,4 @@
-/** REST delivery points: a queue's messages are posted to a URL (spec 5.2). */
+/** REST delivery points, which post a queue's messages to a URL; see docs/webhooks.md. */
 @NullMarked
 package io.reprise.broker.web.push;
 

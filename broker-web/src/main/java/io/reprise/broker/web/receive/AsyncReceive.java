@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A receive whose request waits without a thread. What can't be written to its client goes back to the consumer: it was not received.
- * Answered by one thread.
+ * A long-poll request that waits without holding a thread. Messages that cannot be written to the client are returned
+ * to the consumer as not received. Completed by one thread.
  */
 final class AsyncReceive implements Receive, CompletionCallback {
     private final HttpConsumer consumer;
@@ -30,7 +30,7 @@ final class AsyncReceive implements Receive, CompletionCallback {
         this.waits = !order.patience().isZero();
     }
 
-    /** One that is told whether its answer could be written. */
+    /** Creates a receive, and registers it for the callback that reports whether the response was written. */
     static AsyncReceive of(HttpConsumer consumer, AsyncResponse response, ReceiveOrder order, long nowMillis) {
         AsyncReceive made = new AsyncReceive(consumer, response, order, nowMillis);
         response.register(made);

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a call about consumers says in its path, and who calls. Made by the HTTP layer for each request. */
+/** The path and the authenticated user of a request for HTTP consumers. JAX-RS creates one per request. */
 public final class ConsumerCall {
     @PathParam("vpn")
     private String vpn = "";
@@ -56,23 +56,25 @@ public final class ConsumerCall {
         return Objects.requireNonNull(request, "not injected");
     }
 
-    /** The consumers of this application. */
+    /** Returns the web application's consumer registry. */
     HttpConsumers consumers() {
         return Receiving.of(request().getServletContext());
     }
 
-    /** The name of who calls. */
+    /** Returns the name of the authenticated user. */
     String user() {
         Principal user = Objects.requireNonNull(caller, "not injected").getUserPrincipal();
         return user == null ? "" : user.getName();
     }
 
-    /** The consumer that the path names, if it is the caller's. */
+    /** Returns the key of the consumer in the path. It matches only a consumer that the caller created. */
     ConsumerKey key() {
         return new ConsumerKey(vpn, kind(), endpoint, Objects.requireNonNullElse(id, ""), user());
     }
 
-    /** @throws io.reprise.broker.model.error.BrokerException INVALID_PARAMETER if there is one */
+    /**
+     * @throws io.reprise.broker.model.error.BrokerException INVALID_PARAMETER if the request has a query parameter
+     */
     void requireNoParameters() {
         Problems problems = new Problems();
         QueryParameters.read(uri().getQueryParameters(), Set.of(), problems);

@@ -2,7 +2,10 @@ package io.reprise.broker.web.receive;
 
 import jakarta.ws.rs.container.AsyncResponse;
 
-/** The calls to one consumer, on this node or another. Results are JSON bodies; an unknown consumer is {@code NOT_FOUND}. */
+/**
+ * The operations on one consumer, on this node or another. Results are JSON bodies; an unknown consumer is {@code
+ * NOT_FOUND}.
+ */
 interface ConsumerHandle {
     void delete();
 

@@ -3,10 +3,10 @@ package io.reprise.broker.web.receive;
 import io.reprise.broker.model.endpoint.EndpointKind;
 
 /**
- * Which consumer it is and whose.
+ * Identifies a consumer and its owner.
  *
- * @param id nobody guesses it
- * @param user who made it, and may call it
+ * @param id a random, unguessable id
+ * @param user the user who created the consumer, and the only one who may use it
  */
 record ConsumerKey(String vpn, EndpointKind kind, String endpoint, String id, String user) {
     @Override

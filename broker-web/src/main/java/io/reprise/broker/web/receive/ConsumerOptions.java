@@ -18,10 +18,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What whoever makes a consumer says of it. Those called like an endpoint's attributes are what these are, for this consumer.
+ * The options with which a client creates a consumer. An option with the name of an endpoint attribute overrides that
+ * attribute for this consumer.
  *
- * @param clientName for people; empty if not said
- * @param idleTimeout the consumer ends when it was not called for so long
+ * @param clientName a display name; empty if not given
+ * @param idleTimeout the consumer is closed after this time without a request
  */
 record ConsumerOptions(
         String clientName, String selector, Prefetch prefetch, RedeliveryOverride redelivery, Duration idleTimeout) {
@@ -34,9 +35,9 @@ record ConsumerOptions(
     private static final String IDLE_TIMEOUT = "idleTimeout";
 
     /**
-     * Reads them from a JSON object, which may be absent.
+     * Parses the options from an optional JSON body.
      *
-     * @throws BrokerException INVALID_PARAMETER with all that is wrong with them
+     * @throws BrokerException INVALID_PARAMETER listing all validation errors
      */
     static ConsumerOptions read(UriInfo uri, InputStream json, EndpointKind kind) {
         JsonFields fields = JsonFields.ofBody(uri, json, names(kind));
@@ -76,7 +77,10 @@ record ConsumerOptions(
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** As the broker binds it; {@code client} is its name if it has none of its own. */
+    /**
+     * Returns the request that binds the consumer. {@code defaultClientName} is used if the options give no client
+     * name.
+     */
     BindRequest bindRequest(EndpointKind kind, String endpoint, String client) {
         return new BindRequest(
                 kind, endpoint, clientName.isEmpty() ? client : clientName, selector, prefetch, redelivery);

@@ -28,13 +28,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Receiving from a queue or topic endpoint (spec 5.2): a client makes a consumer, takes messages from it, which waits for them without a
- * thread, and settles each by its token. Only who made a consumer may call it. Taking is a POST: no client or proxy repeats one by
- * itself.
+ * Receives messages from a queue or topic endpoint over HTTP. A client creates a consumer, long-polls it for messages,
+ * and settles each message by its token. Only the user who created a consumer may use it. Receiving uses POST, which
+ * clients and proxies do not repeat automatically.
  */
 @Path("rest/v1/{vpn}/{kind:QUEUE|TOPIC_ENDPOINT}/{endpoint}/consumers")
 public final class ConsumerResource extends EngineResource {
-    /** Answers with messages go to the connection as they are written: what a buffer keeps can't be told from what has arrived. */
+    /**
+     * Responses with messages are unbuffered, because a buffer would hide whether they were written to the connection.
+     */
     private static final int NO_BUFFER_BYTES = 1;
 
     @POST

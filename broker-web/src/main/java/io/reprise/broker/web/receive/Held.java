@@ -3,9 +3,9 @@ package io.reprise.broker.web.receive;
 import io.reprise.broker.model.delivery.Delivery;
 
 /**
- * A message that was handed to a client.
+ * A message that was delivered to an HTTP client.
  *
- * @param token by which the client settles it; of its consumer
+ * @param token the token with which the client settles the message; unique within its consumer
  */
 record Held(String token, Delivery delivery) {
     int sizeBytes() {

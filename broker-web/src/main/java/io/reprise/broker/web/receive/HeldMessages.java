@@ -10,8 +10,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a consumer's client has received and not settled, and what it has settled since it last received: a settlement whose answer was
- * lost is answered again as the first time. Of two who settle the same message one does it. Thread-safe.
+ * Tracks a consumer's unsettled messages, and the settlements since its last receive. A client that repeats a
+ * settlement after a lost response gets the same result again. If two requests settle the same message concurrently,
+ * only one takes effect. Thread-safe.
  */
 final class HeldMessages {
     private final int limitMessages;
@@ -29,12 +30,12 @@ final class HeldMessages {
         this.limitBytes = limitBytes;
     }
 
-    /** How many more it may get now; a single message may pass the limit of bytes. */
+    /** Returns how many more messages the client may receive. A single message may exceed the byte limit. */
     synchronized int room() {
         return bytes >= limitBytes ? 0 : Math.max(0, limitMessages - count());
     }
 
-    /** What the limits are and how far they are used, for people. */
+    /** Describes the current usage for error messages. */
     synchronized String use() {
         return count() + " unsettled messages of " + bytes + " bytes";
     }
@@ -51,17 +52,17 @@ final class HeldMessages {
         return added;
     }
 
-    /** In the order of receipt, without those that are being settled. */
+    /** Returns the unsettled messages in delivery order, except those that are being settled. */
     synchronized List<Held> all() {
         return List.copyOf(held.values());
     }
 
-    /** What was settled before is forgotten: whoever receives again has had the answers. */
+    /** Discards the recorded settlements. A client that receives again has seen their responses. */
     synchronized void forgetSettled() {
         settled.clear();
     }
 
-    /** Begins to settle a message; empty if it can't be, and {@link #outcome} says why. */
+    /** Starts settling a message. Returns empty if that is not possible; {@link #outcome} then gives the reason. */
     synchronized Optional<Held> begin(String token) {
         @Nullable Held begun = held.remove(token);
         if (begun == null) {
@@ -71,7 +72,7 @@ final class HeldMessages {
         return Optional.of(begun);
     }
 
-    /** What became of it. */
+    /** Returns the result of settling the message with this token. */
     synchronized Settlement outcome(String token) {
         if (settling.containsKey(token)) {
             return Settlement.BUSY;
@@ -79,7 +80,7 @@ final class HeldMessages {
         return settled.getOrDefault(token, Settlement.GONE);
     }
 
-    /** It was settled, or that is not known. */
+    /** Records the result of a settlement, which may be unknown. */
     synchronized void end(Held begun, Settlement settlement) {
         if (settling.remove(begun.token()) != null) {
             settled.put(begun.token(), settlement);
@@ -88,7 +89,7 @@ final class HeldMessages {
         }
     }
 
-    /** Nothing came of it: the client has it as before. */
+    /** Cancels settlements that had no effect, so that the messages are unsettled again. */
     synchronized void undo(List<Held> begun) {
         List<Held> others = new ArrayList<>(held.values());
         held.clear();
@@ -100,7 +101,7 @@ final class HeldMessages {
         others.forEach(other -> held.put(other.token(), other));
     }
 
-    /** A message that did not reach its client, unless it was settled. */
+    /** Removes a message that did not reach the client. Returns false if it is already settled or being settled. */
     synchronized boolean withdraw(Held lost) {
         boolean was = held.remove(lost.token()) != null;
         if (was) {

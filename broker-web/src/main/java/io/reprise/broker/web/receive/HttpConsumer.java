@@ -26,9 +26,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer that is called over HTTP: one flow with one receiver. What it hands out is presented: it counts (spec 4.3). A receive that
- * waits holds no thread. Of several receives at a time the newest waits; the others are answered without messages, as their callers have
- * most likely gone. Thread-safe.
+ * A consumer that is polled over HTTP: one flow with one receiver. Every message that it returns is presented, and so
+ * counts as a delivery attempt.
+ *
+ * <p>A waiting receive holds no thread. If several receives are pending, only the newest waits. The older ones get an
+ * empty response, because their clients have most likely disconnected. Thread-safe.
  */
 final class HttpConsumer implements ConsumerHandler {
     private static final System.Logger LOG = SafeLogger.of(HttpConsumer.class);
@@ -48,7 +50,7 @@ final class HttpConsumer implements ConsumerHandler {
     private final InstantSource clock;
     private final Deque<Receive> waiting = new ArrayDeque<>();
 
-    /** Gathered for the first waiting receive. Confined to the receiver's callbacks. */
+    /** The messages collected for the first waiting receive. Confined to the receiver's callbacks. */
     private final List<Held> batch = new ArrayList<>();
 
     private long batchBytes;
@@ -58,7 +60,7 @@ final class HttpConsumer implements ConsumerHandler {
     private int calls;
     private @Nullable BrokerException end;
 
-    /** What all consumers of a broker share. */
+    /** The dependencies that all consumers of a broker share. */
     record Services(WebSettings limits, MemoryBudget budget, Executor executor, InstantSource clock) {}
 
     HttpConsumer(ConsumerKey key, ConsumerOptions options, ConsumerFlow flow, DeliverySettler vpn, Services services) {
@@ -91,7 +93,7 @@ final class HttpConsumer implements ConsumerHandler {
         return flow.isActive();
     }
 
-    /** What its client has and has not settled. */
+    /** Returns the messages that the client has received but not settled. */
     HeldMessages held() {
         return held;
     }
@@ -101,9 +103,9 @@ final class HttpConsumer implements ConsumerHandler {
     }
 
     /**
-     * Has a receive answered, now or when there is something, by an executor's thread.
+     * Queues a receive, which an executor thread completes when messages are available or its deadline passes.
      *
-     * @throws BrokerException NOT_ALLOWED if its client has as much unsettled as it may
+     * @throws BrokerException NOT_ALLOWED if the client has reached the limit of unsettled messages
      */
     void receive(Receive receive) {
         if (held.room() == 0) {
@@ -122,7 +124,7 @@ final class HttpConsumer implements ConsumerHandler {
         request();
     }
 
-    /** Time has passed: receives may have waited long enough. Returns at once. */
+    /** Triggers completion of the receives whose deadlines have passed. Does not block. */
     void tick() {
         if (hasPassedDeadline(receive -> true)) {
             request();
@@ -139,7 +141,7 @@ final class HttpConsumer implements ConsumerHandler {
         return waiting.stream().filter(which).anyMatch(receive -> receive.deadlineMillis() <= now);
     }
 
-    /** Makes the receiver call back. Without room, only the deadlines are checked. */
+    /** Makes the receiver call back. If there is no capacity for another message, only the deadlines are checked. */
     private void request() {
         takeIfFlowEnded()
                 .forEach(receive -> receive.refuse(new BrokerException(
@@ -227,7 +229,7 @@ final class HttpConsumer implements ConsumerHandler {
         request();
     }
 
-    /** Returns the receive to serve. Between batches that is the newest; older ones are answered without messages. */
+    /** Returns the receive to serve. Between batches that is the newest one, and older ones get an empty response. */
     private @Nullable Receive current() {
         Receive first;
         List<Receive> overtaken = new ArrayList<>();
@@ -271,7 +273,10 @@ final class HttpConsumer implements ConsumerHandler {
         }
     }
 
-    /** Whether it still waits: the end of the consumer answers whatever does. */
+    /**
+     * Removes a receive from the waiting list. Returns false if it was not there, because ending the consumer has
+     * already completed it.
+     */
     private synchronized boolean leaves(Receive receive) {
         lastCalledMillis = clock.millis();
         return waiting.remove(receive);
@@ -281,14 +286,14 @@ final class HttpConsumer implements ConsumerHandler {
         return new BrokerException(ErrorCode.INTERNAL_ERROR, "internal error; see the server log", fault);
     }
 
-    /** Messages that could not be written to their client: it has not seen them, and they return uncounted. */
+    /** Returns messages that could not be written to the client, without counting an attempt. */
     void notReached(List<Held> lost) {
         lost.stream().filter(held::withdraw).forEach(message -> settle(message, Outcome.RELEASE));
         request();
     }
 
     /**
-     * A call begins; it ends with {@link #endCall}.
+     * Marks the start of a request, which must be followed by {@link #endCall}.
      *
      * @throws BrokerException if the consumer has ended
      */
@@ -310,7 +315,7 @@ final class HttpConsumer implements ConsumerHandler {
         if (last) {
             receiver.close();
         }
-        request(); // what was settled may have made room
+        request(); // a settlement may have freed capacity
     }
 
     private void throwIfEnded() {
@@ -319,20 +324,21 @@ final class HttpConsumer implements ConsumerHandler {
         }
     }
 
-    /** Whether nobody has called it for as long as it wants to be called. */
+    /** Returns whether the idle timeout has passed without a request. */
     synchronized boolean isIdle() {
         return waiting.isEmpty() && calls == 0 && clock.millis() - lastCalledMillis >= idleMillis;
     }
 
     /**
-     * Ends it: what its client has and has not settled returns, counted. What is just being settled is settled first, so that nobody is
-     * told that a message is accepted which comes again; then the last call ends the session. A second call does nothing.
+     * Ends the consumer. Its unsettled messages return to the endpoint, and their attempts are counted. Settlements in
+     * progress finish first, so that a message reported as accepted is never redelivered; the last running request then
+     * closes the receiver. Idempotent.
      */
     void end(BrokerException reason) {
         end(reason, false);
     }
 
-    /** The broker's lack of memory is no fault of the messages, so they return uncounted. */
+    /** Ends the consumer to free memory. The messages did not cause the failure, so their attempts are not counted. */
     private void shed(String reason) {
         end(new BrokerException(ErrorCode.CONSUMER_ENDED, "consumer " + key.id() + " was ended: " + reason), true);
     }

@@ -19,7 +19,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
-/** Every consumer over HTTP in this server, as many as there may be. Thread-safe. */
+/** The registry of this server's HTTP consumers, which enforces the limits on their number. Thread-safe. */
 final class HttpConsumers {
     private static final System.Logger LOG = SafeLogger.of(HttpConsumers.class);
     private static final int ID_BYTES = 18;
@@ -45,7 +45,7 @@ final class HttpConsumers {
         return executor;
     }
 
-    /** A key for a consumer to be made. */
+    /** Returns a key with a random id for a new consumer. */
     ConsumerKey newKey(String vpn, EndpointKind kind, String endpoint, String user) {
         byte[] id = new byte[ID_BYTES];
         random.nextBytes(id);
@@ -54,10 +54,11 @@ final class HttpConsumers {
     }
 
     /**
-     * Makes a consumer.
+     * Creates and registers a consumer.
      *
-     * @param bind binds it
-     * @throws BrokerException as binding does, TOO_MANY_CONSUMERS, or VPN_DOWN while the application stops; then there is none
+     * @param bind binds the consumer's flow
+     * @throws BrokerException any error from binding, TOO_MANY_CONSUMERS, or VPN_DOWN while the application is
+     *     stopping; no consumer is created in these cases
      */
     HttpConsumer open(
             ConsumerKey key,
@@ -112,9 +113,10 @@ final class HttpConsumers {
     }
 
     /**
-     * The consumer of that id.
+     * Returns the consumer with this key.
      *
-     * @throws BrokerException NOT_FOUND if there is none, or it is another's or elsewhere: who asks is not told which
+     * @throws BrokerException NOT_FOUND if it does not exist, or belongs to another user or endpoint; the error does
+     *     not reveal which
      */
     synchronized HttpConsumer get(ConsumerKey wanted) {
         HttpConsumer found = open.get(wanted.id());
@@ -146,7 +148,7 @@ final class HttpConsumers {
         open.remove(consumer.key().id());
     }
 
-    /** Time has passed. Returns at once. */
+    /** Checks receive deadlines and idle timeouts. Does not block. */
     void tick() {
         for (HttpConsumer consumer : now()) {
             try {
@@ -156,7 +158,7 @@ final class HttpConsumers {
                     remove(consumer);
                 }
             } catch (RuntimeException fault) {
-                // The next tick tries again; a timer's task that throws would never run again.
+                // The next tick tries again. A scheduled task that throws would never run again.
                 LOG.log(System.Logger.Level.ERROR, "cannot check the timeouts of consumer " + consumer.key(), fault);
             }
         }

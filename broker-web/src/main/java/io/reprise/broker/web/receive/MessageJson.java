@@ -15,8 +15,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages as a client receives them: everything that their senders and the broker say of them; what is not said is left out. One that
- * is a CloudEvent has it in structured mode, instead of a body and of the properties that are its attributes. Stateless.
+ * Converts received messages to JSON, with all fields set by the publisher and the broker. Unset fields are omitted. A
+ * CloudEvent is written in structured mode, which replaces the body and the properties that hold its attributes.
+ * Stateless.
  */
 final class MessageJson {
     private MessageJson() {}
@@ -88,7 +89,7 @@ final class MessageJson {
         }
     }
 
-    /** As {@code Solace-Reply-To-Destination} has it. */
+    /** Formats a destination as in the {@code Solace-Reply-To-Destination} header. */
     private static String destination(TopicName topic) {
         return topic.isQueueTopic() ? "/QUEUE/" + topic.queueName() : "/TOPIC/" + topic.text();
     }

@@ -3,20 +3,20 @@ package io.reprise.broker.web.receive;
 import io.reprise.broker.model.error.BrokerException;
 import java.util.List;
 
-/** A receive that is to be answered, once. */
+/** A pending receive request, which is completed exactly once. */
 interface Receive {
-    /** Messages at most. */
+    /** Returns the maximum number of messages to return. */
     int max();
 
-    /** How long it waits, milliseconds of the epoch. */
+    /** Returns the time at which waiting ends, in epoch milliseconds. */
     long deadlineMillis();
 
-    /** Whether the client allowed any waiting time. */
+    /** Returns whether the client allowed any waiting time. */
     boolean waits();
 
-    /** Answers with these; with none if none came in time. */
+    /** Responds with the messages. The list is empty if none arrived in time. */
     void answer(List<Held> messages);
 
-    /** Answers with a refusal. */
+    /** Responds with an error. */
     void refuse(BrokerException refusal);
 }

@@ -8,10 +8,10 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * How much is to be received, and how long a receive waits for the first message.
+ * The parameters of a receive request.
  *
- * @param max messages at most
- * @param patience how long; zero: not at all
+ * @param max the maximum number of messages to return
+ * @param maxWait how long to wait for the first message; zero means no waiting
  */
 record ReceiveOrder(int max, Duration patience) {
     private static final String MAX = "max";
@@ -21,9 +21,9 @@ record ReceiveOrder(int max, Duration patience) {
     private static final Duration DEFAULT_WAIT = Duration.ofSeconds(20);
 
     /**
-     * Reads it from a JSON object, which may be absent.
+     * Parses an optional JSON body.
      *
-     * @throws BrokerException INVALID_PARAMETER with all that is wrong with it
+     * @throws BrokerException INVALID_PARAMETER listing all validation errors
      */
     static ReceiveOrder read(UriInfo uri, InputStream json) {
         JsonFields fields = JsonFields.ofBody(uri, json, Set.of(MAX, WAIT));

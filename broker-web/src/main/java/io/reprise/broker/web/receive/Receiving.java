@@ -15,11 +15,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the application what its consumers need of the server, its executors, as it starts; ends them as it stops. Named in {@code
- * web.xml}.
+ * Creates the registry of HTTP consumers when the web application starts, and ends the consumers when it stops.
+ * Registered in {@code web.xml}.
  */
 public final class Receiving implements ServletContextListener {
-    /** How exactly waits and idle timeouts end. */
+    /** The interval at which receive deadlines and idle timeouts are checked. */
     private static final long TICK_SECONDS = 1;
 
     private static final String ATTRIBUTE = HttpConsumers.class.getName();
@@ -37,7 +37,7 @@ public final class Receiving implements ServletContextListener {
                 pools.timer());
     }
 
-    /** The same with parts of one's own. */
+    /** Starts with the given dependencies instead of the server's. */
     public void start(
             ServletContext context,
             InstantSource clock,
@@ -49,7 +49,9 @@ public final class Receiving implements ServletContextListener {
         ticking = ticks.scheduleAtFixedRate(consumers::tick, TICK_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** @throws BrokerException VPN_DOWN before it has started, and after it has stopped */
+    /**
+     * @throws BrokerException VPN_DOWN if the web application is not running
+     */
     static HttpConsumers of(ServletContext context) {
         if (context.getAttribute(ATTRIBUTE) instanceof HttpConsumers consumers) {
             return consumers;

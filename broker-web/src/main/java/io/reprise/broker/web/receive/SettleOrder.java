@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What is to become of messages that were received.
+ * A request to settle received messages.
  *
- * @param wanted by token, in the order given: ACCEPTED, RELEASED, FAILED or REJECTED
+ * @param settlements the requested result for each token, in request order: ACCEPTED, RELEASED, FAILED or REJECTED
  */
 record SettleOrder(Map<String, Settlement> wanted) {
     private static final Map<String, Settlement> FIELDS = new LinkedHashMap<>();
@@ -26,9 +26,10 @@ record SettleOrder(Map<String, Settlement> wanted) {
     }
 
     /**
-     * Reads it from a JSON object.
+     * Parses a JSON body.
      *
-     * @throws BrokerException INVALID_PARAMETER with all that is wrong with it; MISSING_PARAMETER if it names nothing
+     * @throws BrokerException INVALID_PARAMETER listing all validation errors; MISSING_PARAMETER if the body has no
+     *     tokens
      */
     static SettleOrder read(UriInfo uri, InputStream json) {
         JsonFields fields = JsonFields.ofBody(uri, json, Set.copyOf(FIELDS.keySet()));

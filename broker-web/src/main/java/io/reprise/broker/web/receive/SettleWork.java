@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One settlement of a consumer's messages: those to be accepted are acknowledged together, durably, before anything else is done; if that
- * is refused nothing is. What failed or is rejected is on disk before the answer, too. One thread.
+ * Executes one settlement request. The accepted messages are acknowledged first, together and durably. If that fails,
+ * no message is settled. Failures and rejections are also stored before the response is sent. Not thread-safe.
  */
 final class SettleWork {
     private final VpnSpi vpn;
@@ -30,11 +30,11 @@ final class SettleWork {
     }
 
     /**
-     * Settles.
+     * Settles the messages.
      *
-     * @return what became of each token
-     * @throws BrokerException why they could not be acknowledged, and then the client has all of them as before; OUTCOME_UNKNOWN if it is
-     *     not known what became of some
+     * @return the result for each token
+     * @throws BrokerException if the acknowledgement was rejected, in which case all messages remain unsettled;
+     *     OUTCOME_UNKNOWN if the result for some messages is unknown
      */
     Map<String, Settlement> run(SettleOrder order) {
         order.wanted()
@@ -79,8 +79,8 @@ final class SettleWork {
     }
 
     /**
-     * What failed and what is rejected, all put to the log before the first is waited for. Past the first that isn't stored none is: what
-     * kept it keeps the others, and it is not known what becomes of them.
+     * Settles the failed and rejected messages. All are submitted before waiting for the first. Once one is not stored,
+     * the rest are reported as unknown without waiting, because the same cause is likely to affect them.
      */
     private void fail() {
         Map<Held, PendingOutcome> pending = new LinkedHashMap<>();
@@ -101,7 +101,10 @@ final class SettleWork {
         }
     }
 
-    /** One that could not be counted is offered again all the same; one that is rejected and has nowhere to go has failed. */
+    /**
+     * Maps a commit outcome to the reported result. A message whose attempt could not be counted is still redelivered,
+     * and is reported as released. A rejected message that was not dead-lettered is reported as failed.
+     */
     private Settlement ending(Held message, CommitOutcome outcome) {
         if (outcome instanceof CommitOutcome.Stored stored) {
             boolean died = wanted(Settlement.REJECTED).contains(message) && stored.messages() > 0;

@@ -2,24 +2,26 @@ package io.reprise.broker.web.receive;
 
 import java.util.Locale;
 
-/** How a message that was received is, or was to be, settled. */
+/** The requested or actual result of settling a received message. */
 enum Settlement {
-    /** Acknowledged: it is gone, durably. */
+    /** The message is durably acknowledged. */
     ACCEPTED,
-    /** Given back, uncounted: nobody has worked on it. */
+    /** The message was returned unprocessed, without counting an attempt. */
     RELEASED,
-    /** The attempt failed: counted, durably, delayed and dead-lettered as the endpoint says. */
+    /**
+     * The failed attempt is durably counted. The endpoint's settings determine the redelivery delay and dead-lettering.
+     */
     FAILED,
-    /** It has died, durably: no attempt at it would succeed. */
+    /** The message cannot be processed, and has been durably dead-lettered. */
     REJECTED,
-    /** It was to be accepted, and whether that was stored is not known. */
+    /** It is unknown whether the settlement was stored. */
     UNKNOWN,
-    /** Another request is settling it just now. */
+    /** Another request is currently settling the message. */
     BUSY,
     /** The consumer has no such message. */
     GONE;
 
-    /** As a client reads it. */
+    /** Returns the name used in the HTTP API. */
     String text() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -1,4 +1,4 @@
-/** Receiving from an endpoint over HTTP: consumers that are polled and settle what they got (spec 5.2). */
+/** Receiving over HTTP: consumers that clients poll for messages and then settle them; see docs/http-messaging.md. */
 @NullMarked
 package io.reprise.broker.web.receive;
 

@@ -6,12 +6,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * The text of a header: HTTP carries bytes, which the server shows as ISO 8859-1; senders mean UTF-8 [RFC 9110 §5.5]. Stateless.
+ * Decodes header values. The server exposes their bytes as ISO 8859-1, but clients send UTF-8 [RFC 9110 §5.5].
+ * Stateless.
  */
 public final class HeaderText {
     private HeaderText() {}
 
-    /** The text; empty, with a word to {@code problems}, if the bytes are no UTF-8. */
+    /**
+     * Returns the decoded text. If the bytes are not valid UTF-8, adds an error to {@code problems} and returns empty.
+     */
     public static Optional<String> decode(String name, String asLatin1, Problems problems) {
         byte[] bytes = asLatin1.getBytes(StandardCharsets.ISO_8859_1);
         try {

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Refuses media types with a weight that is none ({@code text/plain;q="}), before a resource is looked for: RESTEasy takes that for a
- * fault of its own. Stateless.
+ * Rejects media types with a malformed quality value, such as {@code text/plain;q="}, before resource matching.
+ * RESTEasy would report them as an internal error. Stateless.
  */
 @PreMatching
 public final class MediaTypeWeights implements ContainerRequestFilter {

@@ -16,7 +16,7 @@ public record OriginalEncoding(Charset charset, String contentType) {
     private static final Pattern XML_DECLARATION =
             Pattern.compile("<\\?xml[^>]*\\sencoding\\s*=\\s*[\"']([A-Za-z][\\w.-]*)");
 
-    /** Empty unless the message was transcoded. */
+    /** Returns the original encoding, or empty if the message was not transcoded. */
     public static Optional<OriginalEncoding> of(Message message) {
         return Optional.ofNullable(message.envelope())
                 .filter(envelope -> envelope.protocol() == Envelope.Protocol.HTTP)
@@ -24,7 +24,7 @@ public record OriginalEncoding(Charset charset, String contentType) {
                 .map(parts -> new OriginalEncoding(Charset.forName(parts[0]), parts[1]));
     }
 
-    /** Empty if encoding the text again would not give the same bytes. */
+    /** Returns empty if encoding the text again would not give the same bytes. */
     static Optional<OriginalEncoding> restoring(byte[] sent, byte[] utf8, Charset declared, String contentType) {
         // UTF-16 decodes three forms, but encodes only one.
         return Stream.of(declared, Charset.forName("x-UTF-16LE-BOM"), StandardCharsets.UTF_16BE)
@@ -34,7 +34,7 @@ public record OriginalEncoding(Charset charset, String contentType) {
                 .findFirst();
     }
 
-    /** The charset of an XML document whose media type names none [RFC 7303 §3.2]. */
+    /** Returns the charset of an XML document whose media type names none [RFC 7303 §3.2]. */
     static Charset ofXml(byte[] document) {
         String start =
                 new String(document, 0, Math.min(document.length, DECLARATION_BYTES), StandardCharsets.ISO_8859_1);

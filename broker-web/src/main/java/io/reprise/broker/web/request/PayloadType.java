@@ -20,20 +20,21 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the request's body becomes the message's: text for {@code text/*}, JSON and XML, bytes for everything else, none if there is
- * neither a body nor a type. Text is stored as UTF-8; it comes in its charset, UTF-8 if none is named. Immutable.
+ * Determines how a request body becomes a message body: text for {@code text/*}, JSON and XML, bytes for other types,
+ * and no body if the request has neither a body nor a type. Text is decoded with its declared charset, by default
+ * UTF-8, and stored as UTF-8. Immutable.
  *
- * @param contentType as it was sent
- * @param charset of text; null for bytes
+ * @param contentType the content type as sent
+ * @param charset the charset of text; null for bytes
  */
 public record PayloadType(
         @Nullable String contentType, @Nullable Charset charset) {
-    /** The largest {@code maxMsgSize} an endpoint can have (spec 1.2): nothing above it is ever taken. */
+    /** The largest {@code maxMsgSize} that an endpoint can have. Larger bodies are always rejected. */
     public static final int MAX_BYTES = 30_000_000;
 
     private static final String HEADER = "header Content-Type";
 
-    /** Reads the headers; what is wrong goes to {@code problems}. */
+    /** Parses the headers, and adds any errors to {@code problems}. */
     public static PayloadType read(MultivaluedMap<String, String> headers, Problems problems) {
         refuseEncoding(headers, problems);
         String type = headers.getFirst(HttpHeaders.CONTENT_TYPE);
@@ -48,7 +49,7 @@ public record PayloadType(
         return of(HEADER, type, problems);
     }
 
-    /** Bodies are taken as they are. */
+    /** Rejects a {@code Content-Encoding}, because bodies are not decompressed. */
     public static void refuseEncoding(MultivaluedMap<String, String> headers, Problems problems) {
         String encoding = headers.getFirst(HttpHeaders.CONTENT_ENCODING);
         if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
@@ -63,15 +64,18 @@ public record PayloadType(
     }
 
     /**
-     * That of a content named by something else.
+     * Parses a content type that does not come from the request's header.
      *
-     * @param what names the type, for people
+     * @param description names the field in error messages
      */
     public static PayloadType of(String what, @Nullable String type, Problems problems) {
         return type == null ? new PayloadType(null, null) : ofContentType(what, type, problems);
     }
 
-    /** The same where content is text unless its type says otherwise; the type that HTML forms and curl give by themselves says nothing. */
+    /**
+     * Like {@link #read}, but treats the content as text unless its type says otherwise. The form type that browsers
+     * and curl send by default is ignored.
+     */
     public static PayloadType readTextByDefault(MultivaluedMap<String, String> headers, Problems problems) {
         PayloadType read = read(headers, problems);
         String type = read.contentType();
@@ -111,7 +115,7 @@ public record PayloadType(
         return subtype.equals("json") || subtype.endsWith("+json");
     }
 
-    /** Whether the content is JSON by its type. */
+    /** Returns whether the content type is a JSON type. */
     public boolean isJson() {
         return contentType != null
                 && charset != null
@@ -121,14 +125,15 @@ public record PayloadType(
     /**
      * Reads the body into the message.
      *
-     * @param declaredBytes Content-Length, or null if the request has none
-     * @throws BrokerException MESSAGE_TOO_BIG as soon as that is known, INVALID_PARAMETER if text is not in its charset
+     * @param contentLength the Content-Length header, or null if the request has none
+     * @throws BrokerException MESSAGE_TOO_BIG as soon as the limit is known to be exceeded, or INVALID_PARAMETER if the
+     *     text is not valid in its charset
      */
     public void readInto(MessageBuilder builder, InputStream body, @Nullable String declaredBytes) {
         putInto(builder, readBytes(body, declaredBytes));
     }
 
-    /** This type for text that has been converted to UTF-8. */
+    /** Returns the type of this content after conversion to UTF-8. */
     public PayloadType inUtf8() {
         return contentType == null || charset == null || charset.equals(StandardCharsets.UTF_8)
                 ? this
@@ -137,9 +142,9 @@ public record PayloadType(
     }
 
     /**
-     * Puts content of this type into the message.
+     * Sets the message's body and content type.
      *
-     * @throws BrokerException INVALID_PARAMETER if text is not in its charset
+     * @throws BrokerException INVALID_PARAMETER if the text is not valid in its charset
      */
     public void putInto(MessageBuilder builder, byte[] content) {
         builder.contentType(contentType);
@@ -169,10 +174,10 @@ public record PayloadType(
     }
 
     /**
-     * The request's body.
+     * Reads the whole request body.
      *
-     * @param declaredBytes Content-Length, or null if the request has none
-     * @throws BrokerException MESSAGE_TOO_BIG as soon as that is known
+     * @param contentLength the Content-Length header, or null if the request has none
+     * @throws BrokerException MESSAGE_TOO_BIG as soon as the limit is known to be exceeded
      */
     public static byte[] readBytes(InputStream body, @Nullable String declaredBytes) {
         if (declaredBytes != null && new BigInteger(declaredBytes).compareTo(BigInteger.valueOf(MAX_BYTES)) > 0) {

@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Gathers what is wrong with one request, so that it is reported together (spec 5.1). One thread. */
+/** Collects the validation errors of one request, so that they are reported together. Not thread-safe. */
 public final class Problems {
     private final List<Problem> found = new ArrayList<>();
 
-    /** Problems beyond the maximum length of a message are dropped. */
+    /** The total length of the texts. Further problems are dropped once it exceeds the limit for an error message. */
     private int length;
 
     private record Problem(ErrorCode code, String text) {}
@@ -24,7 +24,7 @@ public final class Problems {
         return this;
     }
 
-    /** In the catalogue's form: what, its value, what is allowed. */
+    /** Adds an INVALID_PARAMETER error in the standard format: the field, its actual value and the allowed values. */
     public Problems refuse(String what, String actual, String allowed) {
         return add(
                 ErrorCode.INVALID_PARAMETER,
@@ -36,7 +36,7 @@ public final class Problems {
         return add(refusal.code(), String.valueOf(refusal.getMessage()));
     }
 
-    /** Runs a check and keeps its refusal. */
+    /** Runs a check, and records the {@link BrokerException} that it throws, if any. */
     public void check(Runnable check) {
         try {
             check.run();
@@ -46,9 +46,9 @@ public final class Problems {
     }
 
     /**
-     * Ends the request if anything was wrong.
+     * Throws if any problem was recorded.
      *
-     * @throws BrokerException with the problems' one code, or INVALID_PARAMETER if they have several
+     * @throws BrokerException with the problems' common error code, or INVALID_PARAMETER if their codes differ
      */
     public void throwIfAny() {
         if (found.isEmpty()) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The query's parameters, each of them known and given once (spec 5.1). One thread. */
+/** A request's query parameters, validated to be known and not repeated. Not thread-safe. */
 public final class QueryParameters {
     private final MultivaluedMap<String, String> given;
 
@@ -14,12 +14,15 @@ public final class QueryParameters {
         this.given = given;
     }
 
-    /** What was given; unknown and repeated ones go to {@code problems}. */
+    /** Validates the parameters, and reports unknown and repeated ones to {@code problems}. */
     public static QueryParameters read(MultivaluedMap<String, String> given, Set<String> known, Problems problems) {
         return read(given, known, Set.of(), problems);
     }
 
-    /** The same where those of {@code repeatable}, which are known too, may be given several times. */
+    /**
+     * Validates the parameters, allowing repetition of those in {@code repeatable}, which must also be in {@code
+     * known}.
+     */
     public static QueryParameters read(
             MultivaluedMap<String, String> given, Set<String> known, Set<String> repeatable, Problems problems) {
         given.forEach((name, values) -> {
@@ -36,7 +39,7 @@ public final class QueryParameters {
         return given.getFirst(name);
     }
 
-    /** A whole number from 1 to {@code max}; empty if it is absent or invalid. */
+    /** Returns an integer from 1 to {@code max}, or empty if the parameter is absent or invalid. */
     public Optional<Integer> positive(String name, int max, Problems problems) {
         String text = get(name);
         if (text == null) {
@@ -49,7 +52,7 @@ public final class QueryParameters {
         return Optional.empty();
     }
 
-    /** In the order in which they were given; empty if it was not given. */
+    /** Returns all values of a parameter in request order, or an empty list if it is absent. */
     public List<String> all(String name) {
         return given.getOrDefault(name, List.of());
     }

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps different names in a URL different. Jakarta REST would drop everything after a semicolon as matrix parameters, and would decode
- * all invalid UTF-8 to one replacement character. Stateless.
+ * Prevents different names in a URL from being decoded to the same name. Jakarta REST would drop everything after a
+ * semicolon as matrix parameters, and would decode all invalid UTF-8 to one replacement character. Stateless.
  */
 @PreMatching
 public final class RequestTarget implements ContainerRequestFilter {

@@ -15,17 +15,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses a request that says twice what its body is [RFC 9110 §5.3]: RESTEasy goes by the first, and its sender may have meant the other.
- * Stateless.
+ * Rejects a request that repeats {@code Content-Type} or {@code Content-Encoding} [RFC 9110 §5.3]. RESTEasy would use
+ * the first value, although the client may have meant another. Stateless.
  *
- * <p>This must not be a pre-matching filter. RESTEasy injects those during the first request and lets concurrent requests use them before
- * injection has finished. Other filters are injected at deployment.
+ * <p>This must not be a pre-matching filter. RESTEasy injects those during the first request and lets concurrent
+ * requests use them before injection has finished. Other filters are injected at deployment.
  */
 @Priority(Priorities.AUTHENTICATION)
 public final class SingleHeaders implements ContainerRequestFilter {
     private static final List<String> HEADERS = List.of(HttpHeaders.CONTENT_TYPE, HttpHeaders.CONTENT_ENCODING);
 
-    /** The request of the thread that calls. */
+    /** A proxy for the calling thread's request. */
     @Context
     private @Nullable HttpServletRequest current;
 

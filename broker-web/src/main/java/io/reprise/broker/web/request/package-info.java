@@ -1,4 +1,7 @@
-/** What requests of every kind are held to: each parameter known, everything wrong told together (spec 5.1). */
+/**
+ * Request parsing and validation shared by all HTTP APIs. Unknown parameters are rejected, and all errors are reported
+ * together.
+ */
 @NullMarked
 package io.reprise.broker.web.request;
 

@@ -11,8 +11,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line for each attempt to change something over the management API: who, what, from where, and how it ended (spec 5.4). Bodies
- * are not written.
+ * Logs one line for each modifying request to the management API: the user, address, method, path and response status.
+ * Bodies are not logged.
  */
 public final class AuditLog implements ContainerResponseFilter {
     private static final System.Logger LOG = SafeLogger.of("io.reprise.broker.audit");

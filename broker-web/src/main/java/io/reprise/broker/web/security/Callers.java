@@ -8,16 +8,19 @@ import io.reprise.broker.web.broker.BrokerSource;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 
-/** Who calls, as a VPN's access rules know him: an administrator, whom they don't bind, or a client by his name (spec 5.4). Stateless. */
+/**
+ * Maps an HTTP request to the identity that a VPN's access rules use: an administrator, who is exempt from them, or a
+ * named client. Stateless.
+ */
 public final class Callers {
     private Callers() {}
 
-    /** Whether the caller has a role of who sends and receives. */
+    /** Returns whether the caller has a role that allows sending and receiving. */
     public static boolean isClient(HttpServletRequest request) {
         return request.isUserInRole(Roles.CLIENT) || request.isUserInRole(Roles.ADMIN);
     }
 
-    /** The caller of a request, which has been authenticated. */
+    /** Returns the identity of an authenticated request. */
     public static ClientIdentity of(HttpServletRequest request) {
         Principal user = request.getUserPrincipal();
         return new ClientIdentity(
@@ -25,9 +28,11 @@ public final class Callers {
     }
 
     /**
-     * A VPN as the caller may use it; what he publishes is counted as his, from where he is.
+     * Connects to a VPN under the caller's access rules. Publishes are counted for a client named after the user and
+     * address.
      *
-     * @throws io.reprise.broker.model.error.BrokerException as {@link io.reprise.broker.model.vpn.Broker#vpn(String, ClientIdentity)}
+     * @throws io.reprise.broker.model.error.BrokerException as {@link io.reprise.broker.model.vpn.Broker#vpn(String,
+     *     ClientIdentity)}
      */
     public static VpnSpi vpn(BrokerSource source, String vpnName, HttpServletRequest request) {
         return vpn(source.broker().routing(), vpnName, request);

@@ -11,7 +11,9 @@ import org.wildfly.security.auth.server.SecurityDomain;
 import org.wildfly.security.auth.server.SecurityIdentity;
 import org.wildfly.security.evidence.PasswordGuessEvidence;
 
-/** Asks a security domain. Who calls stays who he is. Any thread. */
+/**
+ * Checks credentials against an Elytron security domain, without changing the calling thread's identity. Thread-safe.
+ */
 record DomainCheck(SecurityDomain domain) implements CredentialCheck {
     private static final System.Logger LOG = SafeLogger.of(DomainCheck.class);
 
@@ -29,7 +31,7 @@ record DomainCheck(SecurityDomain domain) implements CredentialCheck {
             LOG.log(System.Logger.Level.DEBUG, "user '" + username + "' was denied access", refused);
             return Optional.empty();
         } catch (RealmUnavailableException | RuntimeException fault) {
-            // Realms over LDAP and JDBC throw what their drivers do. Nobody's password is wrong by that.
+            // LDAP and JDBC realms propagate their drivers' exceptions. These must not be reported as a wrong password.
             throw new BrokerException(
                     ErrorCode.VPN_STARTING,
                     "user '" + username + "' can't be checked now: the server's security realm says " + fault,

@@ -1,20 +1,23 @@
 package io.reprise.broker.web.security;
 
-/** The roles of the server's security domain that open parts of this API (spec 5.4). Also declared in {@code web.xml}. */
+/**
+ * The roles in the server's security domain that grant access to this API; see docs/security.md. Also declared in
+ * {@code web.xml}.
+ */
 public final class Roles {
-    /** Changes configuration; may do whatever operators, monitors and clients may. */
+    /** May change the configuration, and has all permissions of operators, monitors and clients. */
     public static final String ADMIN = "reprise-admin";
 
-    /** Runs actions and reads. */
+    /** May run actions, and read configuration and statistics. */
     public static final String OPERATOR = "reprise-operator";
 
-    /** Reads, no payloads. */
+    /** Has read-only access, without message payloads. */
     public static final String MONITOR = "reprise-monitor";
 
-    /** Sees the payloads of what it may read. */
+    /** May see the payloads of the messages that its other roles can list. */
     public static final String BROWSE = "reprise-browse";
 
-    /** Publishes; starts replays of what it may consume from. */
+    /** May publish and consume, and start replays on endpoints from which it may consume. */
     public static final String CLIENT = "reprise-client";
 
     private Roles() {}

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.wildfly.security.auth.server.SecurityDomain;
 
 /**
- * Lets the broker ask this application's security domain about the users and passwords that beans and applications in the server give: the
- * same domain that HTTP's users are of. Named in {@code web.xml}.
+ * Lets the broker verify the credentials of beans and applications in the server against the web module's security
+ * domain, which also authenticates HTTP users. Registered in {@code web.xml}.
  */
 public final class SecurityDomainCredentials implements ServletContextListener {
     private static final System.Logger LOG = SafeLogger.of(SecurityDomainCredentials.class);
@@ -36,7 +36,7 @@ public final class SecurityDomainCredentials implements ServletContextListener {
                 WebThreads.of(event.getServletContext()).timer());
     }
 
-    /** The engine may start after this. */
+    /** Retries until the engine is available, because it may start after the web module. */
     private void register(CredentialCheck check, ScheduledExecutorService timer) {
         try {
             new JndiBrokerSource()

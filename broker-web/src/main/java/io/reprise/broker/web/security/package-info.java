@@ -1,4 +1,4 @@
-/** Who may call what (spec 5.4). */
+/** Roles, caller identities, credential checks and the audit log; see docs/security.md. */
 @NullMarked
 package io.reprise.broker.web.security;
 

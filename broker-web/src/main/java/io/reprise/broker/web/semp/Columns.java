@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The attributes that the objects of a collection have, with the type of their values: Boolean, Long, String, or Object where it may
- * be a number or a word. Immutable; its order is the order in documents.
+ * The attribute names and value types of the objects in a collection. A type is Boolean, Long, String, or Object for a
+ * value that can be a number or a keyword. The order is that of the JSON output. Immutable.
  */
 public record Columns(Map<String, Class<?>> types) {
     public Columns {
@@ -21,14 +21,14 @@ public record Columns(Map<String, Class<?>> types) {
         return new Columns(Map.of());
     }
 
-    /** These and one more. */
+    /** Returns a copy with one more column. */
     public Columns and(String name, Class<?> type) {
         Map<String, Class<?>> more = new LinkedHashMap<>(types);
         more.put(name, type);
         return new Columns(more);
     }
 
-    /** These and one for each sample value. */
+    /** Returns a copy with a column for each sample, of the sample value's type. */
     public Columns andLike(Map<String, Object> samples) {
         Map<String, Class<?>> more = new LinkedHashMap<>(types);
         samples.forEach((name, value) -> more.put(name, value.getClass()));
@@ -41,7 +41,7 @@ public record Columns(Map<String, Class<?>> types) {
         return new Columns(more);
     }
 
-    /** These and the components of a record of figures. */
+    /** Returns a copy with a column for each component of a statistics record. */
     public Columns andFiguresOf(Class<? extends Record> figures) {
         Columns result = this;
         for (RecordComponent component : figures.getRecordComponents()) {

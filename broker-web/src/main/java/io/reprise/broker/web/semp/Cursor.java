@@ -7,8 +7,8 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a page ended, as opaque text: the last name on it. The next page begins with the first name after it, whatever was created
- * or deleted in between: no row comes twice, no untouched one is missed (spec 5.1). Stateless.
+ * An opaque paging cursor that encodes the last name on a page. The next page starts with the first name after it, so
+ * concurrent changes neither repeat a row nor skip an unchanged one. Stateless.
  */
 final class Cursor {
     private static final String VERSION = "1.";
@@ -20,7 +20,7 @@ final class Cursor {
         return VERSION + Base64.getUrlEncoder().withoutPadding().encodeToString(name);
     }
 
-    /** The name in a cursor; null if it is none of ours. */
+    /** Returns the name in a cursor, or null if the cursor is invalid. */
     static @Nullable String read(String text) {
         // SEMP clients pass the whole cursorQuery back as the cursor.
         String cursor = text.replaceFirst("^cursor=([^&]*).*", "$1");

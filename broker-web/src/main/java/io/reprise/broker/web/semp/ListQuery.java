@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What a caller may say about a list: {@code count}, {@code cursor}, {@code where}, {@code select} (spec 5.1). Immutable. */
+/**
+ * Executes a list request with the parameters {@code count}, {@code cursor}, {@code where} and {@code select}; see
+ * docs/management-api.md. Immutable.
+ */
 public final class ListQuery {
     private static final Set<String> KNOWN = Set.of("count", "cursor", "where", "select");
     private static final int DEFAULT_COUNT = 10;
@@ -49,20 +52,20 @@ public final class ListQuery {
                 : Select.read(selectText, listing.columns(), problems);
     }
 
-    /** Opens a collection as its own parameters say; what is wrong with them goes to the problems. */
+    /** Creates a listing from the collection's additional parameters, and adds any errors to {@code problems}. */
     public interface Opener {
         Listing open(QueryParameters parameters, Problems problems);
     }
 
-    /** The page of the collection that the query asks for. */
+    /** Responds with the requested page of the collection. */
     public static Response answer(SempCall call, Listing listing) {
         return answer(call, Set.of(), (parameters, problems) -> listing);
     }
 
     /**
-     * The same of a collection that takes parameters of its own.
+     * Responds with the requested page of a collection that has additional parameters.
      *
-     * @param own their names
+     * @param extraParameters the names of those parameters
      */
     public static Response answer(SempCall call, Set<String> own, Opener opener) {
         Problems problems = new Problems();
@@ -121,7 +124,9 @@ public final class ListQuery {
         return isThere ? row : completed(row);
     }
 
-    /** One that is damaged is shown without what can't be read: it hides neither itself nor the others [LOG.md L11]. */
+    /**
+     * A corrupt message is listed without its unreadable content, so that it does not fail the whole page [LOG.md L11].
+     */
     private Row completed(Row row) {
         try {
             return listing.complete(row);
@@ -133,7 +138,7 @@ public final class ListQuery {
         }
     }
 
-    /** Fills the page; whether there is a matching object after it. */
+    /** Fills the page, and returns whether another matching row follows it. */
     private boolean collect(List<Row> page) {
         String last = afterName;
         while (true) {

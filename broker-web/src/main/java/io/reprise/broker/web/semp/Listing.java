@@ -2,42 +2,45 @@ package io.reprise.broker.web.semp;
 
 import java.util.List;
 
-/** A collection in the order of names, or in the order that it says, read a piece at a time. */
+/** A collection that is read in batches, in name order unless the implementation defines another. */
 public interface Listing {
     Columns columns();
 
-    /** Those of the columns that {@code where} may ask about: what {@link #complete} adds is not among them. */
+    /** Returns the columns that {@code where} can filter on. These exclude the ones that {@link #loadDetails} adds. */
     default Columns searchable() {
         return columns();
     }
 
-    /** A row that is shown, with what is too dear to read for the others. */
+    /** Adds the attributes that are too expensive to read for rows that are not returned. */
     default Row complete(Row row) {
         return row;
     }
 
-    /** Whether what matches a {@code where} is counted, for which all of it is read. */
+    /**
+     * Returns whether the rows that match a {@code where} filter are counted, which requires reading the whole
+     * collection.
+     */
     default boolean countsMatching() {
         return true;
     }
 
     /**
-     * The objects whose names come after {@code afterName}.
+     * Returns the rows whose names follow {@code afterName}.
      *
-     * @param afterName exclusive; empty for the beginning
-     * @param limit at most so many, 1 and more; fewer mean that the end is reached
+     * @param afterName exclusive; empty to start at the beginning
+     * @param limit the maximum number of rows, at least 1
      */
     Piece after(String afterName, int limit);
 
-    /** How many there are now. */
+    /** Returns the current size of the collection. */
     int total();
 
     /**
-     * Some of them.
+     * A batch of consecutive rows.
      *
-     * @param rows without those that vanished while they were read
-     * @param lastName of the last one looked at; empty if there were none
-     * @param atEnd whether none come after it
+     * @param rows the rows, without objects that were deleted while being read
+     * @param lastName the name of the last object examined; empty if there was none
+     * @param atEnd whether this is the last batch
      */
     record Piece(List<Row> rows, String lastName, boolean atEnd) {}
 }

@@ -6,7 +6,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.Map;
 import java.util.Set;
 
-/** What a caller may say about the one object in an answer: {@code select}. Immutable. */
+/** The query of a request for a single object, whose only parameter is {@code select}. Immutable. */
 public final class ObjectQuery {
     private static final String SELECT = "select";
     private static final Set<String> KNOWN = Set.of(SELECT);
@@ -19,13 +19,13 @@ public final class ObjectQuery {
         this.select = select;
     }
 
-    /** Reads the query; what is wrong with it goes to {@code problems}. */
+    /** Parses the query, and adds any errors to {@code problems}. */
     public static ObjectQuery read(SempCall call, Columns columns, Problems problems) {
         String text = QueryParameters.read(call.parameters(), KNOWN, problems).get(SELECT);
         return new ObjectQuery(call, text == null ? Select.everything(columns) : Select.read(text, columns, problems));
     }
 
-    /** Reads the query. */
+    /** Parses the query, and throws if it is invalid. */
     public static ObjectQuery read(SempCall call, Columns columns) {
         Problems problems = new Problems();
         ObjectQuery query = read(call, columns, problems);
@@ -33,7 +33,7 @@ public final class ObjectQuery {
         return query;
     }
 
-    /** The answer that shows an object. */
+    /** Builds the response with the selected attributes of an object. */
     public Response.ResponseBuilder answer(Row row) {
         Map<String, Object> data = select.of(row.attributes());
         Map<String, Object> collections = CollectionCounts.takeFrom(data);

@@ -5,12 +5,12 @@ import java.util.Map;
 /**
  * One object of a collection.
  *
- * @param name by which the collection is ordered
- * @param attributes by name: Boolean, Long or String
- * @param links by name, e.g. {@code uri}
+ * @param name the key by which the collection is sorted
+ * @param attributes the Boolean, Long or String values by attribute name
+ * @param links the URLs by link name, such as {@code uri}
  */
 public record Row(String name, Map<String, Object> attributes, Map<String, String> links) {
-    /** The same row at another position in its collection. */
+    /** Returns a copy with a different sort key. */
     public Row named(String position) {
         return new Row(position, attributes, links);
     }

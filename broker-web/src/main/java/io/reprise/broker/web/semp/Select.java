@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * SEMP's {@code select}: names joined by commas, {@code *} for any characters, a leading {@code -} takes names away; if nothing but
- * such is given, from all. Immutable.
+ * SEMP's {@code select} parameter: a comma-separated list of attribute names. {@code *} matches any characters, and a
+ * leading {@code -} excludes names. A list with only exclusions starts from all attributes. Immutable.
  */
 final class Select {
     private final Set<String> names;
@@ -21,7 +21,7 @@ final class Select {
         return new Select(columns.names());
     }
 
-    /** Reads the parameter; what is wrong with it goes to {@code problems}. */
+    /** Parses the parameter, and adds any errors to {@code problems}. */
     static Select read(String text, Columns columns, Problems problems) {
         if (text.isEmpty()) {
             return everything(columns);

@@ -6,16 +6,16 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
 
-/** Answers of the management API that are no errors. Stateless. */
+/** Builds the success responses of the management API. Stateless. */
 public final class SempAnswers {
     private SempAnswers() {}
 
-    /** The answer to something done that leaves nothing to show. */
+    /** Returns the response to an operation that has no result data. */
     public static Response done(SempCall call) {
         return done(call, Map.of());
     }
 
-    /** The answer to something done, with figures about it. */
+    /** Returns the response to an operation with result data. */
     public static Response done(SempCall call, Map<String, Object> figures) {
         return ok(SempEnvelope.success(call, figures, Map.of(), Map.of())).build();
     }

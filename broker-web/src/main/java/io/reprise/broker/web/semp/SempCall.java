@@ -15,33 +15,39 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * One call of the management API: what its envelope repeats, and where its links begin.
+ * The method and URI of a management request, which the response envelope repeats and from which links are built.
  *
- * @param method of HTTP
- * @param uri as requested
+ * @param method the HTTP method
+ * @param uri the request's URI
  */
 public record SempCall(String method, UriInfo uri) {
     String requestUri() {
         return uri.getRequestUri().toString();
     }
 
-    /** Whether it was sent to the server's root, where values follow SEMP even if those under {@code /reprise} differ. */
+    /**
+     * Returns whether the request was sent to the server's root, where values follow SEMP even if those under {@code
+     * /reprise} differ.
+     */
     public boolean isAtRoot() {
         return uri.getBaseUri().getPath().equals("/");
     }
 
-    /** The unimplemented attributes to show for a kind of object. Provisioning tools report a change if what they sent is not read back. */
+    /**
+     * Returns the unimplemented attributes to show for a kind of object. Provisioning tools report a change if they
+     * cannot read back the values that they sent.
+     */
     public Map<String, Object> sempDefaults(String ofWhat) {
         return isAtRoot() ? SempDefaults.readable(ofWhat) : Map.of();
     }
 
-    /** Of the query. */
+    /** Returns the query parameters. */
     public MultivaluedMap<String, String> parameters() {
         return uri.getQueryParameters();
     }
 
     /**
-     * For a call that takes none.
+     * Rejects any query parameter.
      *
      * @throws io.reprise.broker.model.error.BrokerException INVALID_PARAMETER if there is one
      */
@@ -51,19 +57,22 @@ public record SempCall(String method, UriInfo uri) {
         problems.throwIfAny();
     }
 
-    /** The address of an object: segments are names, encoded here, a {@code /} in them too. */
+    /** Returns the URL of an object. Each segment is percent-encoded, including any {@code /} in it. */
     public String link(String... segments) {
         String base = uri.getBaseUri().toString();
         return (base.endsWith("/") ? base : base + "/") + "SEMP/v2/"
                 + Arrays.stream(segments).map(SempCall::encode).collect(Collectors.joining("/"));
     }
 
-    /** The links of an object: its own address as {@code uri}, that of each collection below it as {@code <collection>Uri}. */
+    /**
+     * Returns the links of an object: its own URL as {@code uri}, and that of each child collection as {@code
+     * <collection>Uri}.
+     */
     public Map<String, String> links(List<String> collections, String... segments) {
         return links(link(segments), collections);
     }
 
-    /** The same of an object whose address is known. */
+    /** Returns the links of the object with the given URL. */
     public static Map<String, String> links(String own, List<String> collections) {
         Map<String, String> links = new LinkedHashMap<>();
         links.put("uri", own);
@@ -71,7 +80,7 @@ public record SempCall(String method, UriInfo uri) {
         return links;
     }
 
-    /** A name as one segment of a path. */
+    /** Encodes a name as one path segment. */
     public String segment(String name) {
         return encode(name);
     }

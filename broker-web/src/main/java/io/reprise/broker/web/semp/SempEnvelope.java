@@ -6,14 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** What every answer of the management API lies in: {@code data}, {@code links}, {@code meta} (spec 5.1). Stateless. */
+/** Builds the envelope of every management response: {@code data}, {@code links} and {@code meta}. Stateless. */
 public final class SempEnvelope {
     private static final int MAX_URI_LENGTH = 2_000;
     private static final Pattern PARAMETER = Pattern.compile("([?&][^=&?]*+=)[^&]*");
 
     private SempEnvelope() {}
 
-    /** The envelope of a refusal. */
+    /** Returns the envelope of an error response. */
     public static Map<String, Object> error(String method, String uri, ErrorCode code, int status, String text) {
         Map<String, Object> error = new LinkedHashMap<>();
         error.put("code", code.semp().code());

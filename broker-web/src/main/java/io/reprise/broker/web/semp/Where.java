@@ -10,8 +10,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SEMP's {@code where}: comparisons joined by commas, all of which must hold. {@code *} in a text compared by {@code ==} or
- * {@code !=} stands for any characters; a backslash before {@code , * \} makes that character one of the value. Immutable.
+ * SEMP's {@code where} parameter: comma-separated comparisons, all of which must hold. In text that is compared with
+ * {@code ==} or {@code !=}, {@code *} matches any characters. A backslash escapes a comma, an asterisk or a backslash.
+ * Immutable.
  */
 final class Where {
     static final Where EVERYTHING = new Where(List.of());
@@ -27,7 +28,7 @@ final class Where {
 
     private record Comparison(String attribute, String operator, String operand) {}
 
-    /** Reads the parameter; what is wrong with it goes to {@code problems}. */
+    /** Parses the parameter, and adds any errors to {@code problems}. */
     static Where read(String text, Columns columns, Problems problems) {
         List<Comparison> result = new ArrayList<>();
         for (String part : split(text)) {

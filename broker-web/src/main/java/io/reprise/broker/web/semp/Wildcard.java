@@ -3,9 +3,9 @@ package io.reprise.broker.web.semp;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Text in which {@code *} stands for any characters; a backslash takes the meaning from the character after it. Immutable. */
+/** A pattern in which {@code *} matches any characters, and a backslash escapes the next character. Immutable. */
 final class Wildcard {
-    /** What lies between the stars, at least one, each maybe empty. */
+    /** The literal parts between the asterisks. There is at least one, and each may be empty. */
     private final List<String> literals;
 
     private Wildcard(List<String> literals) {

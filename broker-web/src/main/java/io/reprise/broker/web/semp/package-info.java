@@ -1,4 +1,7 @@
-/** The shape of the management API: envelope, paging, filters, selection (spec 5.1). */
+/**
+ * The conventions of the management API: the envelope, paging, filtering and attribute selection; see
+ * docs/management-api.md.
+ */
 @NullMarked
 package io.reprise.broker.web.semp;
 

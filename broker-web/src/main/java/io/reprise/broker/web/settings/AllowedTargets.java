@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * To which targets messages may be pushed, as an operator of the server says (spec 5.2). What is asked is the address that is connected to,
- * so that no name can point elsewhere afterwards. Immutable.
+ * The allow list of webhook targets that the server's operator has configured; see docs/webhooks.md. The check uses the
+ * address that is actually connected to, so a later DNS change cannot bypass it. Immutable.
  */
 public final class AllowedTargets {
     /** The system property. */
     public static final String NAME = "reprise.web.push.allowedTargets";
 
-    /** Nothing. */
+    /** Allows no target. */
     public static final AllowedTargets NONE = new AllowedTargets(List.of());
 
     private static final String ALLOWED =
@@ -42,10 +42,10 @@ public final class AllowedTargets {
     }
 
     /**
-     * One that is allowed.
+     * One entry of the list.
      *
-     * @param range of addresses; null if it is a name
-     * @param host the name in lower case, or the range as given
+     * @param range the address range; null if the entry is a host name
+     * @param host the name in lower case, or the range as configured
      */
     private record Entry(@Nullable AddressRange range, String host, int firstPort, int lastPort) {
         boolean allows(String name, InetAddress address, int port) {
@@ -59,12 +59,15 @@ public final class AllowedTargets {
         }
     }
 
-    /** The server itself and what only its own network segment has: never by a name, whoever answers for that. */
+    /** A host name entry never allows loopback or link-local addresses, even if the name resolves to one. */
     private static boolean isNear(InetAddress address) {
         return address.isLoopbackAddress() || address.isLinkLocalAddress();
     }
 
-    /** Near addresses are allowed by a range of near ones alone: 0.0.0.0/0 does not mean the server itself. */
+    /**
+     * Loopback and link-local addresses require a range that starts in that block. For example, 0.0.0.0/0 does not
+     * allow the server itself.
+     */
     private static boolean isMeant(AddressRange range, InetAddress address) {
         InetAddress start = unwrapped(address(range.start()));
         return (!address.isLoopbackAddress() || start.isLoopbackAddress())
@@ -88,9 +91,9 @@ public final class AllowedTargets {
     }
 
     /**
-     * Reads the property's value.
+     * Parses the property's value.
      *
-     * @throws BrokerException INVALID_PARAMETER if it is none
+     * @throws BrokerException INVALID_PARAMETER if an entry is invalid
      */
     public static AllowedTargets parse(String text) {
         return new AllowedTargets(Arrays.stream(text.split(","))
@@ -127,10 +130,10 @@ public final class AllowedTargets {
     }
 
     /**
-     * Whether messages may be pushed there.
+     * Returns whether messages may be posted to a target.
      *
-     * @param host as the target is configured
-     * @param address to which that leads now
+     * @param host the target's configured host
+     * @param address the address to which the host currently resolves
      */
     public boolean allows(String host, InetAddress address, int port) {
         return !unwrapped(address).isAnyLocalAddress()

@@ -8,15 +8,15 @@ import io.reprise.broker.model.settings.AttributeValues;
 import java.util.Map;
 
 /**
- * What an operator may set of HTTP, by system properties that are read once at start; {@code docs/live-http.md} and {@code
- * docs/http-messaging.md} tell.
+ * The settings of the web module, read once at start-up from system properties; see docs/live-http.md and
+ * docs/http-messaging.md.
  *
- * @param maxConnections of live streams, server-sent events and WebSockets together
- * @param maxConsumers that receive from endpoints over HTTP, in this server
- * @param maxConsumersPerUser of these, of one user on one VPN
- * @param maxUnsettledMessages how many messages one such consumer may have received and not settled
- * @param maxUnsettledMegabytes and how large these are together, in 10^6 bytes; one message may pass it
- * @param allowedTargets to which REST delivery points may push
+ * @param maxConnections the limit on live streams, counting both server-sent events and WebSockets
+ * @param maxConsumers the limit on HTTP consumers in this server
+ * @param maxConsumersPerUser the limit on HTTP consumers of one user in one VPN
+ * @param maxUnsettledMessages the limit on unsettled messages of one HTTP consumer
+ * @param maxUnsettledMegabytes the limit on their total size, in units of 10^6 bytes; a single message may exceed it
+ * @param allowedTargets the targets to which REST delivery points may post
  */
 public record WebSettings(
         int maxConnections,
@@ -49,10 +49,10 @@ public record WebSettings(
     private static final String PREFIX = "reprise.web.";
 
     /**
-     * Reads those properties whose names begin with {@code reprise.web.}.
+     * Reads the properties whose names begin with {@code reprise.web.}.
      *
-     * @param properties e.g. the system's
-     * @throws BrokerException INVALID_PARAMETER if a value is out of range, or a name is none
+     * @param properties usually the system properties
+     * @throws BrokerException INVALID_PARAMETER if a value is out of range or a name is unknown
      */
     public static WebSettings read(Map<?, ?> properties) {
 
@@ -67,7 +67,7 @@ public record WebSettings(
                 AllowedTargets.parse(values.get(ALLOWED_TARGETS)));
     }
 
-    /** Whether the management API is also served at the server's root. */
+    /** Returns whether the management API is also served at the server's root. */
     public static boolean sempAtRoot(Map<?, ?> properties) {
         return ALL.readProperties(PREFIX, properties).get(SEMP_AT_ROOT);
     }
@@ -76,7 +76,7 @@ public record WebSettings(
         return ALL.declare(name, new AttributeType.Whole(min, max), "", defaultValue, "");
     }
 
-    /** The same with another number of live connections. */
+    /** Returns a copy with a different limit on live connections. */
     public WebSettings withMaxConnections(int connections) {
         return new WebSettings(
                 connections,

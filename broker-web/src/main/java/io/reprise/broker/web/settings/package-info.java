@@ -1,4 +1,4 @@
-/** What an operator sets of HTTP. */
+/** The settings of the web module. */
 @NullMarked
 package io.reprise.broker.web.settings;
 

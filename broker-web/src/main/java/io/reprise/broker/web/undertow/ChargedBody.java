@@ -12,14 +12,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a publish, charged to the memory budget as it is read and until it is closed. If it is shed, the next read throws
- * {@code BACK_PRESSURE}. For the request's thread.
+ * The body of a publish request, charged to the memory budget from when it is read until it is closed. If the budget
+ * reclaims the memory, the next read throws {@code BACK_PRESSURE}. Used by the request's thread.
  */
 public final class ChargedBody extends FilterInputStream {
     /** The body is copied when it is complete. */
     private static final int COPIES = 2;
 
-    /** A client that has sent nothing for this long would never see the refusal, and its thread would keep the data. */
+    /** A client that has sent nothing for this long would never see the error, and its thread would keep the data. */
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ClientConnection connection = ClientConnection.current();

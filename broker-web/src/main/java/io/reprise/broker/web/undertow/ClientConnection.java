@@ -33,7 +33,7 @@ public final class ClientConnection {
         return ServletRequestContext.requireCurrent().getExchange();
     }
 
-    /** Closes it and discards what is unsent. Any thread; does not block. */
+    /** Closes the connection and discards unsent data. Thread-safe; does not block. */
     public void drop() {
         connection.getIoThread().execute(() -> IoUtils.safeClose(connection));
     }

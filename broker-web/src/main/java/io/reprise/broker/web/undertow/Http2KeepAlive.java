@@ -23,7 +23,7 @@ final class Http2KeepAlive implements HttpHandler {
     private static final System.Logger LOG = SafeLogger.of(Http2KeepAlive.class);
     private static final @Nullable Field CHANNEL = channelField();
 
-    /** Leaves room for a late answer. */
+    /** Allows for a late reply to a ping. */
     private static final int PINGS_PER_TIMEOUT = 4;
 
     private final HttpHandler next;

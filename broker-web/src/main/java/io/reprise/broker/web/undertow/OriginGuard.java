@@ -88,7 +88,7 @@ record OriginGuard(AllowedOrigins allowed, HttpHandler next) implements HttpHand
                 || FORWARDED_HTTPS.matcher(first(exchange, "Forwarded")).find();
     }
 
-    /** The first element of a list header, which the outermost proxy wrote; empty if there is none. */
+    /** Returns the first element of a list header, which the outermost proxy wrote; empty if there is none. */
     private static String first(HttpServerExchange exchange, String header) {
         String value = exchange.getRequestHeaders().getFirst(header);
         return value == null ? "" : value.split(",", 2)[0].strip();

@@ -27,9 +27,9 @@ public final class ResponseMemory {
     }
 
     /**
-     * Charges what the response is built from.
+     * Charges the messages from which the response is built.
      *
-     * @throws BrokerException {@code BACK_PRESSURE} if the response was shed
+     * @throws BrokerException {@code BACK_PRESSURE} if the budget has reclaimed the response's memory
      */
     public void gathered(long bytes) {
         account.add(bytes);
@@ -39,7 +39,10 @@ public final class ResponseMemory {
         }
     }
 
-    /** Charges the finished body, and returns it. If it is shed from now on, the client loses its connection. */
+    /**
+     * Charges the finished body, and returns it. If the budget reclaims the memory after this, the client's connection
+     * is closed.
+     */
     public byte[] writing(byte[] body) {
         writing = true;
         account.add(body.length);

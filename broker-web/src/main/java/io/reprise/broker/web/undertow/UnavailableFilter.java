@@ -78,7 +78,7 @@ public final class UnavailableFilter implements ServletContextListener {
         private final String contextPath;
         private final Object filter;
 
-        /** The host's live view. */
+        /** The host's set of deployments, which reflects later changes. */
         private final Set<?> deployments;
 
         Registration(UndertowHost host, Deployment own) throws ReflectiveOperationException {
@@ -92,7 +92,8 @@ public final class UnavailableFilter implements ServletContextListener {
                     new Class<?>[] {filterType},
                     (proxy, method, arguments) -> switch (method.getName()) {
                         case "wrap" -> (HttpHandler) exchange -> handle(exchange, (HttpHandler) arguments[0]);
-                        // Innermost, so that the administrator's filters also apply to these answers.
+                        // Adds the filter as the innermost one, so that the administrator's filters also apply to these
+                        // responses.
                         case "getPriority" -> Integer.MAX_VALUE;
                         case "equals" -> proxy == arguments[0];
                         case "hashCode" -> System.identityHashCode(proxy);

@@ -53,8 +53,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The broker in this JVM, without a server: the same engine on the same store, with threads of its own. What it stored is there again
- * when one is started on the same database; two at a time on one database there can't be. Thread-safe.
+ * Runs the broker in this JVM without an application server, using the same engine and store and its own threads.
+ * Stored data survives a restart on the same database. Only one broker can use a database at a time. Thread-safe.
  */
 public final class EmbeddedBroker implements AutoCloseable {
     private static final Duration DRAIN = Duration.ofSeconds(5);
@@ -70,11 +70,13 @@ public final class EmbeddedBroker implements AutoCloseable {
     }
 
     /**
-     * Starts a broker and returns when it is ready. It reads the {@code reprise.engine.*} system properties as a server does, and has
-     * applied the definitions file that they name, if any.
+     * Starts a broker and returns when it is ready. Like a server, it reads the {@code reprise.engine.*} system
+     * properties and applies the definitions file that they name, if any.
      *
-     * @param jdbcUrl of a MariaDB 10.11 or later, e.g. {@code jdbc:mariadb://localhost:3306/reprise}; missing tables are created
-     * @throws BrokerException naming what is wrong with the settings, the definitions or the database, or who owns the database
+     * @param jdbcUrl the URL of a MariaDB 10.11 or later, such as {@code jdbc:mariadb://localhost:3306/reprise};
+     *     missing tables are created
+     * @throws BrokerException if the settings, the definitions or the database are invalid, or another broker owns the
+     *     database
      */
     public static EmbeddedBroker start(String jdbcUrl, String user, String password) {
         Configuration configuration = Configuration.read(System.getProperties());
@@ -157,9 +159,10 @@ public final class EmbeddedBroker implements AutoCloseable {
     }
 
     /**
-     * The queue of that name, made if there is none: switched on both ways, exclusive, times to live respected.
+     * Returns the queue of that name, creating it if it is missing: exclusive, with ingress and egress enabled and time
+     * to live respected.
      *
-     * @throws BrokerException INVALID_PARAMETER if the name can't be one
+     * @throws BrokerException INVALID_PARAMETER if the name is invalid
      */
     public Queue createQueue(String name) {
         return provide(name, EndpointSettings.clientCreated(EndpointKind.QUEUE));
@@ -194,9 +197,9 @@ public final class EmbeddedBroker implements AutoCloseable {
     }
 
     /**
-     * The topic of that name. Nothing is made: topics exist by being published to and subscribed to.
+     * Returns a topic object. Topics need no creation, so nothing is stored.
      *
-     * @throws BrokerException INVALID_TOPIC if the name can't be one
+     * @throws BrokerException INVALID_TOPIC if the name is invalid
      */
     public Topic createTopic(String name) {
         return new RepriseTopic(TopicName.of(name).text());
@@ -210,7 +213,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         return connectionFactory(Broker.DEFAULT_VPN);
     }
 
-    /** As {@link #connectionFactory()}, to any VPN: {@link #broker()} makes them. */
+    /** Like {@link #connectionFactory()}, for the named VPN. Create VPNs through {@link #broker()}. */
     public ConnectionFactory connectionFactory(String vpn) {
         return new RepriseConnectionFactory(() -> broker, vpn, ConnectionSettings.DEFAULTS, threads.forClients());
     }
@@ -250,7 +253,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         return listeners;
     }
 
-    /** What administrators do to the default VPN. */
+    /** Returns the management interface of the default VPN. */
     public VpnAdministration administration() {
         return broker().administration(Broker.DEFAULT_VPN);
     }
@@ -260,7 +263,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         return new BrokerAdapter(broker);
     }
 
-    /** Ends it: what is under way gets some seconds. A second call does nothing. */
+    /** Stops the broker, allowing a few seconds for work in progress. Idempotent. */
     @Override
     public void close() {
         synchronized (this) {

@@ -9,10 +9,10 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The threads of a broker in a plain JVM, all of them daemons.
+ * The daemon threads of a broker in a plain JVM.
  *
- * @param pools for the engine
- * @param wakeUps for the callbacks of clients
+ * @param pools the engine's thread pools
+ * @param clientCallbacks runs the callbacks of clients
  */
 record EmbeddedThreads(ThreadPools pools, ExecutorService wakeUps) implements AutoCloseable {
 

@@ -29,7 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The activations of message-driven beans on this server: shown, paused, resumed (spec 4.1, 5.1). */
+/** Lists, pauses and resumes the activations of message-driven beans on this server. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
@@ -69,7 +69,7 @@ public final class ActivationResource extends EngineResource {
                 .build();
     }
 
-    /** Pauses or resumes it; the answer shows it as it is then. */
+    /** Pauses or resumes an activation, and returns its new state. */
     @PUT
     @Path(ACTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})

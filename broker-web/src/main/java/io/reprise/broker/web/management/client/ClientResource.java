@@ -22,7 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The clients of a VPN on this server, and what each has done (spec 1.5, 5.1). Times are unix seconds. */
+/** The clients of a VPN on this server, and their statistics. Times are Unix seconds. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class ClientResource extends EngineResource {

@@ -25,7 +25,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The flows of an endpoint, SEMP's {@code txFlows}: who consumes from it, and how it gets on (spec 5.1). Times are unix seconds. */
+/**
+ * The flows (bound consumers) of an endpoint and their statistics, which SEMP calls {@code txFlows}. Times are Unix
+ * seconds.
+ */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class FlowResource extends EngineResource {
@@ -105,7 +108,7 @@ public final class FlowResource extends EngineResource {
         return new Row(inOrder(flow.id()), attributes, Map.of("uri", uri));
     }
 
-    /** A number as a name whose order is that of the numbers. */
+    /** Pads a number with zeros, so that text order equals numeric order. */
     private static String inOrder(long number) {
         String digits = Long.toString(number);
         return "0".repeat(19 - digits.length()) + digits;

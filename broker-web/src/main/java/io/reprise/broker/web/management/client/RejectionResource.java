@@ -20,7 +20,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Messages refused to their publishers, by reason: of a VPN since the broker started, of a client since it was first seen (spec 1.5). */
+/**
+ * Counts of rejected messages by reason: for a VPN since the broker started, and for a client since it was first seen.
+ */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class RejectionResource extends EngineResource {

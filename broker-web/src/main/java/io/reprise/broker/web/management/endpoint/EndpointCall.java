@@ -13,7 +13,7 @@ import jakarta.ws.rs.PathParam;
 import java.util.List;
 import java.util.Map;
 
-/** What a call about endpoints says in its path and headers. Made by the HTTP layer for each request. */
+/** The path and headers of a request for endpoints. JAX-RS creates one per request. */
 public final class EndpointCall extends VpnCall {
     @PathParam("collection")
     private String collectionSegment = "";
@@ -29,17 +29,17 @@ public final class EndpointCall extends VpnCall {
         return collection().kind();
     }
 
-    /** The endpoint's name as the path has it, decoded. */
+    /** Returns the decoded endpoint name from the path. */
     public String name() {
         return name;
     }
 
-    /** For messages to people. */
+    /** Describes the endpoint for error messages. */
     public String subject() {
         return kind().text() + " '" + name + "' of VPN '" + vpn() + "'";
     }
 
-    /** The endpoint, or NOT_FOUND. */
+    /** Returns the endpoint, or throws NOT_FOUND. */
     public EndpointView existing(VpnEndpoints endpoints) {
         return endpoints.endpoint(kind(), name).orElseThrow(this::missing);
     }
@@ -48,7 +48,7 @@ public final class EndpointCall extends VpnCall {
         return new BrokerException(ErrorCode.NOT_FOUND, subject() + " does not exist");
     }
 
-    /** Links of an object of this collection. */
+    /** Returns the links of an endpoint in this collection. */
     public Map<String, String> links(String api, String objectName) {
         List<String> below =
                 api.equals("monitor") ? List.of("subscriptions", "msgs", "txFlows") : List.of("subscriptions");

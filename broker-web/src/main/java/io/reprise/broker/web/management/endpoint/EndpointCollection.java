@@ -8,7 +8,7 @@ import io.reprise.broker.web.semp.Columns;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A kind of endpoint as the management API names it: its part of the path, and the attribute that holds its name. */
+/** The management API's names for a kind of endpoint: its path segment and its name attribute. */
 public enum EndpointCollection {
     QUEUES("queues", "queueName", EndpointKind.QUEUE),
     TOPIC_ENDPOINTS("topicEndpoints", "topicEndpointName", EndpointKind.TOPIC_ENDPOINT);
@@ -23,7 +23,7 @@ public enum EndpointCollection {
         this.kind = kind;
     }
 
-    /** The collection of a path segment that the resource's pattern let through. */
+    /** Returns the collection for a path segment that has already matched the resource's pattern. */
     static EndpointCollection ofSegment(String segment) {
         return segment.equals(QUEUES.segment) ? QUEUES : TOPIC_ENDPOINTS;
     }
@@ -40,7 +40,7 @@ public enum EndpointCollection {
         return kind;
     }
 
-    /** The configuration of an endpoint: names first, then settings. */
+    /** Returns the columns of an endpoint's configuration: names first, then settings. */
     public Columns columns() {
         Columns result = Columns.none().and(VpnCall.VPN_NAME, String.class).and(nameAttribute, String.class);
         for (Map.Entry<String, Object> setting :
@@ -58,7 +58,7 @@ public enum EndpointCollection {
         return result;
     }
 
-    /** {@code prefetch} is the one that is a number or a word. */
+    /** {@code prefetch} is the only attribute that can be either a number or a keyword. */
     private static Class<?> typeOf(String name, Object value) {
         return name.equals("prefetch") ? Object.class : value.getClass();
     }

@@ -15,7 +15,7 @@ import java.util.function.Function;
 /**
  * The endpoints of one kind in one VPN.
  *
- * @param toRow may throw NOT_FOUND for an endpoint deleted meanwhile, which is then left out
+ * @param toRow may throw NOT_FOUND for a concurrently deleted endpoint, which is then skipped
  */
 public record EndpointListing(VpnEndpoints vpn, EndpointKind kind, Columns columns, Function<EndpointView, Row> toRow)
         implements Listing {

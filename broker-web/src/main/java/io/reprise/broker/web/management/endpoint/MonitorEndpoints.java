@@ -24,7 +24,10 @@ import jakarta.ws.rs.core.Response;
 import java.util.Map;
 import java.util.Objects;
 
-/** The figures of endpoints: their configuration, {@link EndpointStatistics} under its own names, and their replays. */
+/**
+ * The monitor API for endpoints: their configuration, the components of {@link EndpointStatistics}, and their replay
+ * status.
+ */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class MonitorEndpoints extends EngineResource {

@@ -3,10 +3,11 @@ package io.reprise.broker.web.management.endpoint;
 import io.reprise.broker.model.replay.ReplayStatus;
 
 /**
- * The replay of an endpoint as attributes of the endpoint (spec 2.4): SEMP's names where it has one. Times are unix seconds, 0 is
- * never; counts of starts since the endpoint exists, of refusals since the broker started.
+ * The replay status of an endpoint as API attributes, with SEMP's names where they exist. Times are Unix seconds, and 0
+ * means never. Starts are counted since the endpoint was created, and rejections since the broker started.
  *
- * @param replayState {@code n/a}, {@code initializing}, {@code active}, {@code pending-complete}, {@code complete}, {@code failed}
+ * @param replayState {@code n/a}, {@code initializing}, {@code active}, {@code pending-complete}, {@code complete},
+ *     {@code failed}
  * @param replayStartCount replays started
  * @param replaySuccessCount completed
  * @param replayFailureCount failed or cancelled

@@ -25,7 +25,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What operators do to endpoints (spec 5.1); the actions that this version has not are refused by name. */
+/**
+ * Operator actions on the messages of an endpoint. SEMP actions that this version lacks are reported as unsupported.
+ */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
@@ -38,7 +40,10 @@ public final class EndpointActions extends EngineResource {
     private static final String MESSAGE = "replicationGroupMsgId";
     private static final String SOURCE_QUEUE = "sourceQueueName";
 
-    /** Sends dead messages back to where they died; the answer says how many went, and why the others stay. */
+    /**
+     * Moves dead-lettered messages back to their source endpoints. The response gives the number moved, and the reasons
+     * why the others were not.
+     */
     @PUT
     @Path(ENDPOINT + "/retryMsgs")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
@@ -55,7 +60,7 @@ public final class EndpointActions extends EngineResource {
                 Map.of("retriedMsgCount", result.retried(), "stayedMsgCount", result.stayedMsgs(), "stayed", stayed));
     }
 
-    /** Removes messages that are not in flight; the answer says how many that were. */
+    /** Deletes messages that are not in flight, and returns their number. */
     @PUT
     @Path(ENDPOINT + "/deleteMsgs")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
@@ -66,7 +71,7 @@ public final class EndpointActions extends EngineResource {
                 Map.of("deletedMsgCount", call.messages(routing, redelivery).delete(selector)));
     }
 
-    /** Moves messages that are not in flight to the dead message queue; the answer says how many went. */
+    /** Moves messages that are not in flight to the dead message queue, and returns their number. */
     @PUT
     @Path(ENDPOINT + "/deadLetterMsgs")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
@@ -79,7 +84,7 @@ public final class EndpointActions extends EngineResource {
                         call.messages(routing, redelivery).deadLetter(selector)));
     }
 
-    /** Has delayed messages offered again now; the answer says how many that were. */
+    /** Makes delayed messages available for delivery immediately, and returns their number. */
     @PUT
     @Path(ENDPOINT + "/releaseMsgs")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
@@ -90,7 +95,7 @@ public final class EndpointActions extends EngineResource {
                 Map.of("releasedMsgCount", call.messages(routing, redelivery).releaseDelayed()));
     }
 
-    /** Appends a message that a queue has; the answer has the id by which it is listed here. */
+    /** Appends a copy of a message from another queue, and returns the copy's id. */
     @PUT
     @Path(ENDPOINT + "/copyMsgFromQueue")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
@@ -117,7 +122,7 @@ public final class EndpointActions extends EngineResource {
                 : BrokerException.refused(ErrorCode.INVALID_PARAMETER, "action '" + action + "'", "unknown", ALLOWED);
     }
 
-    /** A topic endpoint is nobody's dead message queue. */
+    /** Only a queue can be a dead message queue. */
     static void requireQueue(EndpointCall call) {
         if (call.kind() != EndpointKind.QUEUE) {
             throw new BrokerException(

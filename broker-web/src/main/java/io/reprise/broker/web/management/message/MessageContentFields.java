@@ -5,11 +5,14 @@ import io.reprise.broker.web.semp.Columns;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What has to be read of a message for people: its headers, properties, and for who may see it the beginning of its payload. Stateless. */
+/**
+ * The attributes that require reading a message's content: its headers, its properties and, for authorized callers, a
+ * payload preview. Stateless.
+ */
 public final class MessageContentFields {
     private MessageContentFields() {}
 
-    /** The columns and what is read. */
+    /** Returns the given columns plus the content columns. */
     public static Columns addTo(Columns columns, boolean showsPayloads) {
         Columns read = columns.and("messageId", String.class)
                 .and("correlationId", String.class)

@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The messages of an endpoint, in the order of their ids, which are their names. */
+/** The messages of an endpoint in id order. A row's name is its message id. */
 public record MessageListing(EndpointMessages messages, EndpointCall call, boolean withContent) implements Listing {
     @Override
     public Columns columns() {
@@ -54,7 +54,9 @@ public record MessageListing(EndpointMessages messages, EndpointCall call, boole
         return (int) Math.min(messages.count(), Integer.MAX_VALUE);
     }
 
-    /** @throws BrokerException {@code INVALID_PARAMETER} if it is none */
+    /**
+     * @throws BrokerException {@code INVALID_PARAMETER} if the text is not a message id
+     */
     public static long msgId(String text) {
         if (!text.matches("[0-9]{1,18}")) {
             throw BrokerException.refused(ErrorCode.INVALID_PARAMETER, "msgId", "'" + text + "'", "a number");

@@ -11,13 +11,13 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** What people are shown of a message's content: its properties, and the beginning of its payload (spec 2.1). Stateless. */
+/** Formats a message's properties and the start of its payload for display. Stateless. */
 final class MessagePreview {
     private static final int PREVIEW_BYTES = 256;
 
     private MessagePreview() {}
 
-    /** Numbers, truth values and texts; a number that JSON has not is a text. */
+    /** Returns the properties as JSON numbers, booleans and strings. NaN and infinity become strings. */
     static Map<String, Object> properties(Message message) {
         Map<String, Object> result = new LinkedHashMap<>();
         message.properties().forEach((name, value) -> result.put(name, json(value)));
@@ -35,12 +35,15 @@ final class MessagePreview {
         return value;
     }
 
-    /** {@code none}, {@code text}, {@code bytes}, {@code map}, {@code stream}, {@code object}. */
+    /** Returns {@code none}, {@code text}, {@code bytes}, {@code map}, {@code stream} or {@code object}. */
     static String bodyKind(Message message) {
         return message.bodyKind().name().toLowerCase(Locale.ROOT);
     }
 
-    /** The first 256 bytes of the body: a text without a character cut in two, everything else in Base64. */
+    /**
+     * Returns the first 256 bytes of the body. Text is cut at a character boundary, and other bodies are encoded in
+     * Base64.
+     */
     static String payload(Message message) {
         int length = Math.min(message.body().length, PREVIEW_BYTES);
         ByteBuffer beginning = ByteBuffer.wrap(message.body(), 0, length);

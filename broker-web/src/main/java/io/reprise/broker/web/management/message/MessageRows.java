@@ -11,7 +11,10 @@ import io.reprise.broker.web.semp.Row;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Messages as objects of the management API: times are unix seconds. Content and exceptions need the right to see payloads (spec 5.1, 5.4). Stateless. */
+/**
+ * Converts messages to rows of the management API. Times are Unix seconds. Exception details are included only if the
+ * caller may see payloads. Stateless.
+ */
 public final class MessageRows {
     private MessageRows() {}
 
@@ -81,7 +84,7 @@ public final class MessageRows {
         return new Row(name, attributes, Payloads.links(uri));
     }
 
-    /** Rounded up: nothing is said to be over that is not. */
+    /** Converts to seconds, rounding up, so that a deadline is never shown as passed too early. */
     public static long seconds(long millis) {
         return millis / 1_000 + (millis % 1_000 > 0 ? 1 : 0);
     }

@@ -25,7 +25,7 @@ import java.io.InputStream;
 import java.util.Objects;
 import java.util.Set;
 
-/** The messages of one endpoint, and what operators do to one of them (spec 5.1). */
+/** Lists the messages of an endpoint, and retries, deletes or releases a single message. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)

@@ -23,10 +23,10 @@ public final class Payloads {
     private Payloads() {}
 
     /**
-     * Returns the body as a download, with map and stream messages as JSON. The publisher's content type is never
-     * used, because a browser would run an HTML payload in the console's origin.
+     * Returns the body as a download, with map and stream messages as JSON. The publisher's content type is never used,
+     * because a browser would run an HTML payload in the console's origin.
      *
-     * @param subject names the message if it does not exist
+     * @param description names the message in the error if it does not exist
      */
     public static Response answer(VpnCall call, String subject, Supplier<Optional<Message>> lookup) {
         requireAccess(call);
@@ -47,7 +47,7 @@ public final class Payloads {
                 .build();
     }
 
-    /** The links of a message whose own address is given. */
+    /** Returns the links of the message at the given URI. */
     public static Map<String, String> links(String uri) {
         return Map.of("uri", uri, "payloadUri", uri + "/payload");
     }

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The snapshots of a VPN in the order of their subjects. What is read of the message itself is read for those that are shown.
+ * The snapshots of a VPN in subject order. Message content is read only for the rows that are returned.
  *
- * @param showsPayloads whether the caller may see payloads (spec 5.4)
+ * @param showsPayloads whether the caller may see payloads
  */
 public record SnapshotListing(VpnCall call, VpnSpi vpn, AdministrationSpi administration, boolean showsPayloads)
         implements Listing {
@@ -74,7 +74,7 @@ public record SnapshotListing(VpnCall call, VpnSpi vpn, AdministrationSpi admini
         return new Row(view.subject(), attributes, Payloads.links(uri));
     }
 
-    /** Without what is read if the snapshot is gone meanwhile. */
+    /** Adds the content attributes, unless the snapshot has been deleted in the meantime. */
     @Override
     public Row complete(Row row) {
         Map<String, Object> attributes = new LinkedHashMap<>(row.attributes());

@@ -25,7 +25,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
 
-/** The snapshots of a VPN's subjects, searched and deleted (spec 3.1, 5.1). */
+/** Lists, reads and deletes the snapshots of a VPN's subjects. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class Snapshots extends EngineResource {
@@ -63,7 +63,7 @@ public final class Snapshots extends EngineResource {
                 () -> listing(call).vpn().live().snapshot(TopicName.of(subject)).map(LiveMessage::message));
     }
 
-    /** Deletes a snapshot; what was delivered stays with whoever has it. */
+    /** Deletes a snapshot. Copies that were already delivered are not affected. */
     @PUT
     @Path(ACTION)
     @Consumes(MediaType.APPLICATION_JSON)

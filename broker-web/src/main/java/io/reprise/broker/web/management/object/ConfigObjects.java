@@ -36,9 +36,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The named objects of a VPN that are neither endpoints nor its replay log: ACL profiles with their exceptions, client usernames (spec
- * 5.4), REST delivery points (spec 5.2). Made, changed and deleted as endpoints are; {@code monitor} shows the same, and figures of what
- * works by itself.
+ * Manages a VPN's named objects other than endpoints and the replay log: ACL profiles and their exceptions, client
+ * usernames and REST delivery points. They are created, updated and deleted in the same way as endpoints. The {@code
+ * monitor} API shows the same attributes, plus delivery statistics for REST delivery points and their child objects.
  */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
@@ -162,7 +162,7 @@ public final class ConfigObjects extends EngineResource {
         });
     }
 
-    /** Exceptions are names alone: there is nothing to change. */
+    /** Always fails, because an ACL exception consists only of its name. */
     @PATCH
     @Path(WRITE + OWNED_OBJECT)
     @Conditional
@@ -175,7 +175,7 @@ public final class ConfigObjects extends EngineResource {
                         + ": has no attribute to change; allowed: DELETE it and POST another");
     }
 
-    /** What belongs to it goes too. */
+    /** Deletes the object and its child objects. */
     @DELETE
     @Path(WRITE + OBJECT)
     @Conditional

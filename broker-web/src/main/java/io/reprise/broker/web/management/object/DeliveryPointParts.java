@@ -18,8 +18,8 @@ import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
 
 /**
- * What belongs to REST delivery points (spec 5.2): their REST consumers, which are the targets, and their queue bindings. Handled as the
- * delivery points themselves are, by {@link ConfigObjects}.
+ * The child objects of REST delivery points: REST consumers, which are the HTTP targets, and queue bindings. Delegates
+ * to {@link ConfigObjects}.
  */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)

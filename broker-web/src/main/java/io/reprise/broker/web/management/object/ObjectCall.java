@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a call about a VPN's named objects says in its path and headers. Made by the HTTP layer for each request. */
+/** The path and headers of a request for a VPN's named objects. JAX-RS creates one per request. */
 public final class ObjectCall extends VpnCall {
-    /** What stands before a name that is in a syntax, as SEMP's paths have it: {@code smf,orders%2F%3E}. */
+    /** The syntax prefix of a topic name in a SEMP path, as in {@code smf,orders%2F%3E}. */
     private static final String SYNTAX_PREFIX = ObjectKind.SYNTAX + ",";
 
     @PathParam("owner")
@@ -44,12 +44,12 @@ public final class ObjectCall extends VpnCall {
                 .orElseThrow(NotFoundException::new);
     }
 
-    /** The object that the collection belongs to; empty for one that belongs to none. */
+    /** Returns the name of the collection's parent object, or an empty string for a top-level collection. */
     String owner() {
         return owner == null ? "" : owner;
     }
 
-    /** The object that the path names. */
+    /** Returns the name of the object in the path. */
     ObjectName name() {
         String name = segment == null ? "" : segment;
         if (kind().syntaxAttribute().isEmpty()) {
@@ -69,12 +69,12 @@ public final class ObjectCall extends VpnCall {
         return new ObjectName(kind(), owner(), name);
     }
 
-    /** The object, or NOT_FOUND. */
+    /** Returns the object, or throws NOT_FOUND. */
     ObjectView existing(VpnObjects objects) {
         return objects.find(name()).orElseThrow(() -> missing(name()));
     }
 
-    /** What a collection belongs to must be there. */
+    /** Throws NOT_FOUND if the collection's parent object does not exist. */
     void requireOwner(VpnObjects objects) {
         if (kind().parent().isPresent() && objects.find(named("").owner()).isEmpty()) {
             throw missing(named("").owner());
@@ -89,7 +89,7 @@ public final class ObjectCall extends VpnCall {
         return preconditions(name().label() + " of VPN '" + vpn() + "'");
     }
 
-    /** The attributes that the path and the kind give: they may be repeated in a body, and change nowhere. */
+    /** Returns the attributes that the path and the kind determine. A body may repeat them but cannot change them. */
     Map<String, String> fixedNames() {
         Map<String, String> names = new LinkedHashMap<>();
         names.put(VpnCall.VPN_NAME, vpn());
@@ -104,7 +104,10 @@ public final class ObjectCall extends VpnCall {
         return columns(kind(), api).andLike(semp().sempDefaults(kind().text()));
     }
 
-    /** The attributes of a kind: names first, then settings; {@code monitor} has the figures of what works by itself. */
+    /**
+     * Returns the columns of a kind: names first, then settings. The {@code monitor} API adds delivery statistics for
+     * the kinds that have them.
+     */
     public static Columns columns(ObjectKind kind, String api) {
         Columns configured = columns(kind);
         return hasFigures(kind, api) ? configured.andFiguresOf(PushStatistics.class) : configured;

@@ -7,7 +7,7 @@ import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.Listing;
 import java.util.List;
 
-/** A collection of a VPN's named objects, in the order of names. */
+/** A collection of a VPN's named objects, in name order. */
 record ObjectListing(ObjectCall call, String api, BrokerSpi broker, VpnObjects objects) implements Listing {
     @Override
     public Columns columns() {

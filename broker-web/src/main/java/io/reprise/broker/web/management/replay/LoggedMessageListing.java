@@ -18,27 +18,30 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The messages of the replay log in one direction; their names are their ids, so that trimming disturbs no page (spec 2.1). */
+/**
+ * The messages of the replay log, in ascending or descending order. A row's name is its message id, so trimming does
+ * not shift the pages.
+ */
 record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, Order order) implements Listing {
     private static final String ORDER = "order";
     private static final String FROM_TIME = "fromTime";
     private static final String FROM_MSG = "fromMsg";
 
-    /** What a caller may say beside what every list takes. */
+    /** The query parameters that are accepted in addition to those of every list. */
     static final Set<String> PARAMETERS = Set.of(ORDER, FROM_TIME, FROM_MSG);
 
     /**
-     * In which direction, and from where the first page begins.
+     * The direction of the listing, and the start of its first page.
      *
-     * @param falling the newest first
-     * @param time from there; with {@code falling} what was taken in before it
-     * @param msgId from there, that message included
+     * @param descending whether the newest message comes first
+     * @param time the start time; a descending listing starts with the last message spooled before it
+     * @param msgId the first message, inclusive
      */
     record Order(boolean falling, Optional<Instant> time, Optional<Long> msgId) {
         /**
-         * Reads the parameters; what is wrong with them goes to {@code problems}.
+         * Parses the parameters, and adds any errors to {@code problems}.
          *
-         * @param origin of the VPN's messages
+         * @param origin the origin that a message id of this VPN must have
          */
         static Order read(QueryParameters parameters, long origin, InstantSource clock, Problems problems) {
             String order = parameters.get(ORDER);
@@ -127,7 +130,7 @@ record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, Order order) 
         return (int) Math.min(log.status().messages(), Integer.MAX_VALUE);
     }
 
-    /** There may be millions. */
+    /** Matches are not counted, because the log may hold millions of messages. */
     @Override
     public boolean countsMatching() {
         return false;

@@ -13,15 +13,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Messages of the replay log as objects of the management API (spec 2.1). What the log knows of each without reading it is there at
- * once; properties and the beginning of the payload are read for those that are shown. Times are unix seconds.
+ * Converts messages of the replay log to rows of the management API. The metadata is available without reading a
+ * message. Properties and the payload preview are read only for the rows that are returned. Times are Unix seconds.
  *
- * @param showsPayloads whether the caller may see payloads (spec 5.4)
+ * @param showsPayloads whether the caller may see payloads
  */
 public record LoggedMessageRows(ReplayLogCall call, ReplayLog log, boolean showsPayloads) {
     static final String SEGMENT = "msgs";
 
-    /** What every message has at once. */
+    /** Returns the columns that are available without reading the message. */
     static Columns heads() {
         return Columns.none()
                 .and(VpnCall.VPN_NAME, String.class)
@@ -36,7 +36,7 @@ public record LoggedMessageRows(ReplayLogCall call, ReplayLog log, boolean shows
                 .and("expiryTime", Long.class);
     }
 
-    /** And what is read for those that are shown. */
+    /** Returns the metadata columns plus the content columns. */
     public Columns columns() {
         return columns(showsPayloads);
     }
@@ -61,7 +61,7 @@ public record LoggedMessageRows(ReplayLogCall call, ReplayLog log, boolean shows
         return new Row(name, attributes, Payloads.links(call.linkOfLog("monitor", call.name(), SEGMENT, name)));
     }
 
-    /** With what has to be read; without it if the message has left the log meanwhile. */
+    /** Adds the content attributes, unless the message has been trimmed in the meantime. */
     Row complete(Row row) {
         Map<String, Object> attributes = new LinkedHashMap<>(row.attributes());
         log.message(MessageListing.msgId(row.name()))

@@ -24,7 +24,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.time.InstantSource;
 
-/** The messages of a replay log, browsed in both directions from a time or a message (spec 2.1). */
+/** Browses the replay log in either direction, starting from a time or a message. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class LoggedMessages extends EngineResource {

@@ -22,7 +22,10 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
 
-/** The figures of a VPN's replay log: what it holds, from when to when, and what came and went (spec 2.1). Times are unix seconds. */
+/**
+ * The monitor API for a VPN's replay log: its size, its time range, and counts of logged and trimmed messages. Times
+ * are Unix seconds.
+ */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class MonitorReplayLogs extends EngineResource {
@@ -102,7 +105,7 @@ public final class MonitorReplayLogs extends EngineResource {
                 call.linksOfLog(List.of(ReplayLogCall.FILTERS, "msgs", "timeline"), "monitor", view.name()));
     }
 
-    /** Empty where there is no such message. */
+    /** Returns an empty string for id 0, which means that there is no such message. */
     private static String id(long origin, long msgId) {
         return msgId == 0 ? "" : new ReplicationGroupMsgId(origin, msgId).format();
     }

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Starts and cancels replays of endpoints, and copies single messages out of the replay log (spec 2.3, 5.1). */
+/** Starts and cancels replays, and copies single messages from the replay log to an endpoint. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
@@ -45,7 +45,7 @@ public final class ReplayActions extends EngineResource {
         this.clock = clock;
     }
 
-    /** Starts a replay; the answer says where it really begins and how many messages of the log lie in its range. */
+    /** Starts a replay. The response gives the actual start and the number of logged messages in the range. */
     @PUT
     @Path(ENDPOINT + "/startReplay")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.CLIENT})
@@ -68,7 +68,10 @@ public final class ReplayActions extends EngineResource {
                         order.request(), replay.start(caller, call.kind(), call.name(), order.request()));
     }
 
-    /** Cancels the running replay. {@code forceComplete} is SEMP's: no cancelling here waits for consumers, with or without it. */
+    /**
+     * Cancels the running replay. {@code forceComplete} is accepted for SEMP compatibility and has no effect, because
+     * cancellation never waits for consumers.
+     */
     @PUT
     @Path(ENDPOINT + "/cancelReplay")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
@@ -80,7 +83,7 @@ public final class ReplayActions extends EngineResource {
         return SempAnswers.done(call.semp());
     }
 
-    /** Appends one message of the log to an endpoint; the answer has the id that it has there. */
+    /** Appends a copy of a logged message to an endpoint, and returns the copy's id. */
     @PUT
     @Path(ENDPOINT + "/copyMsgFromReplayLog")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})
@@ -95,7 +98,7 @@ public final class ReplayActions extends EngineResource {
         return SempAnswers.done(call.semp(), Map.of(MESSAGE, copy.format()));
     }
 
-    /** A VPN has one log: naming another is a mistake. */
+    /** Returns the VPN's only replay log, and throws NOT_FOUND if the request names a different one. */
     private Optional<ReplayLogView> requireLog(EndpointCall call, Optional<String> wanted) {
         Optional<ReplayLogView> log = replay.logs(call.management()).replayLogView();
         String existing = log.map(ReplayLogView::name).orElse("");

@@ -6,7 +6,7 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What a start of a replay, or a look at it beforehand, tells the caller (spec 5.1). Times are unix seconds. Stateless. */
+/** Builds the response data for a replay start or a dry run. Times are Unix seconds. Stateless. */
 final class ReplayAnswers {
     private static final String FILTERED =
             "The replay log holds only messages that matched its topic filter when they were "

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What operators do to a replay log (spec 2.1, 5.1). */
+/** Operator actions on the replay log. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
@@ -46,7 +46,7 @@ public final class ReplayLogActions extends EngineResource {
         this.clock = clock;
     }
 
-    /** Takes the oldest messages out of the log, by time or up to a message that stays; the answer says how many those were. */
+    /** Removes the messages that are older than a time or that precede a given message, and returns their number. */
     @PUT
     @Path(LOG + "/" + TRIM)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What a call about a replay log says in its path and headers. Made by the HTTP layer for each request. */
+/** The path and headers of a request for a replay log. JAX-RS creates one per request. */
 public final class ReplayLogCall extends VpnCall {
     public static final String SEGMENT = "replayLogs";
     public static final String FILTERS = "topicFilterSubscriptions";
@@ -22,17 +22,17 @@ public final class ReplayLogCall extends VpnCall {
     @PathParam("name")
     private String name = "";
 
-    /** The log's name as the path has it, decoded. */
+    /** Returns the decoded log name from the path. */
     public String name() {
         return name;
     }
 
-    /** For messages to people. */
+    /** Describes the log for error messages. */
     public String subject() {
         return "replay log '" + name + "' of VPN '" + vpn() + "'";
     }
 
-    /** The log, or NOT_FOUND. */
+    /** Returns the log, or throws NOT_FOUND. */
     ReplayLogView existing(ReplayLogAdministration administration) {
         return administration
                 .replayLogView()
@@ -40,12 +40,12 @@ public final class ReplayLogCall extends VpnCall {
                 .orElseThrow(() -> new BrokerException(ErrorCode.NOT_FOUND, subject() + " does not exist"));
     }
 
-    /** Links of a log, and of what is below it. */
+    /** Returns the links of a log and its child collections. */
     public Map<String, String> linksOfLog(List<String> collections, String api, String logName) {
         return links(collections, api, SEGMENT, logName);
     }
 
-    /** The configuration of a log: names first, then settings. */
+    /** Returns the columns of a log's configuration: names first, then settings. */
     public static Columns columns() {
         Columns result = Columns.none().and(VpnCall.VPN_NAME, String.class).and(NAME, String.class);
         for (Map.Entry<String, Object> setting :
@@ -63,7 +63,7 @@ public final class ReplayLogCall extends VpnCall {
         return result;
     }
 
-    /** The address of a log, or of what belongs to it. */
+    /** Returns the URL of a log or of a resource below it. */
     String linkOfLog(String api, String logName, String... further) {
         return link(
                 api,

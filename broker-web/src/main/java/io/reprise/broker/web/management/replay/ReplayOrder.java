@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the body of {@code startReplay} asks for (spec 5.1).
+ * The parsed body of a {@code startReplay} request.
  *
- * @param request what is to be replayed
- * @param dryRun whether it is only to be looked at
- * @param logName the log that the caller means, if it says so
+ * @param request the range and rate of the replay
+ * @param dryRun whether to preview the replay without starting it
+ * @param logName the name of the log, if the caller gave one
  */
 record ReplayOrder(ReplayRequest request, boolean dryRun, Optional<String> logName) {
     private static final String LOG_NAME = "replayLogName";
@@ -32,9 +32,9 @@ record ReplayOrder(ReplayRequest request, boolean dryRun, Optional<String> logNa
     private static final Set<String> FIELDS = Set.of(LOG_NAME, FROM_TIME, AFTER_MSG, TO_TIME, TO_MSG, RATE, DRY_RUN);
 
     /**
-     * Reads it; relative times count back from now by {@code clock}.
+     * Parses the body. Relative times count back from the current time of {@code clock}.
      *
-     * @throws BrokerException {@code INVALID_PARAMETER} with all that is wrong with it
+     * @throws BrokerException {@code INVALID_PARAMETER} listing all validation errors
      */
     static ReplayOrder read(SempCall call, InputStream json, InstantSource clock) {
         JsonFields fields = JsonFields.ofBody(call.uri(), json, FIELDS);
@@ -52,7 +52,10 @@ record ReplayOrder(ReplayRequest request, boolean dryRun, Optional<String> logNa
         return new ReplayOrder(request, dryRun, logName);
     }
 
-    /** Listed times are rounded down to seconds, so the second in which the log was created stands for its creation. */
+    /**
+     * Listed times are rounded down to seconds, so a start time equal to the log's listed creation time is replaced by
+     * the exact creation time.
+     */
     ReplayOrder alignedWith(ReplayLogView log) {
         if (!request.from().equals(new ReplayStart.FromTime(Instant.ofEpochSecond(log.createdMillis() / 1_000)))) {
             return this;

@@ -7,7 +7,7 @@ import io.reprise.broker.web.semp.Row;
 import java.util.List;
 import java.util.function.Function;
 
-/** The topic filters of one object, in the order of their text. */
+/** The topic filters of one object, sorted by their text. */
 record FilterListing(List<TopicFilter> filters, Columns columns, Function<TopicFilter, Row> toRow) implements Listing {
     @Override
     public Piece after(String afterName, int limit) {

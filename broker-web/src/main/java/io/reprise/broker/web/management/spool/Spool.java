@@ -17,7 +17,7 @@ interface Spool<S> {
     /** One version of its configuration. */
     record Stored<S>(Row row, S settings, long version, List<TopicFilter> filters) {}
 
-    /** All objects of its kind in the VPN. */
+    /** Lists all objects of this kind in the VPN. */
     Listing list();
 
     Optional<Stored<S>> find();

@@ -61,7 +61,7 @@ public class SpoolCall extends VpnCall {
         return preconditions(subject());
     }
 
-    /** A body that may repeat the names in the path. */
+    /** Wraps a JSON body, which may repeat the names in the path. */
     JsonFields body(Map<String, @Nullable Object> json, Problems problems) {
         return JsonFields.ofConfig(json, problems).takeSame(VPN_NAME, vpn()).takeSame(nameAttribute(), name);
     }

@@ -24,7 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The alarms of a VPN on this server: those that hold, and the last that ended (spec 5.6). */
+/** The active and recently cleared alarms of a VPN, on every node. */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class AlarmResource extends EngineResource {
@@ -54,7 +54,7 @@ public final class AlarmResource extends EngineResource {
         return ListQuery.answer(call.semp(), new RowListing(COLUMNS, rows));
     }
 
-    /** Its name is its alarm, its subject and its beginning: no two have the same. */
+    /** The row's name combines the alarm's code, subject, start time and node, which together are unique. */
     private static Row row(String link, String node, AlarmView alarm) {
         Map<String, Object> attributes = new LinkedHashMap<>();
         attributes.put(VpnCall.VPN_NAME, alarm.vpnName());

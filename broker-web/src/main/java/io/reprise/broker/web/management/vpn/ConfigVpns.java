@@ -40,8 +40,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The VPNs there are (spec 1.1), and their settings. PATCH works on the version that was read, PUT replaces or creates. One is deleted
- * when nothing is left on it, {@code default} never.
+ * Manages VPNs and their settings. PATCH updates the current version, and PUT replaces or creates a VPN. Only an empty
+ * VPN can be deleted, and {@code default} never can.
  */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)

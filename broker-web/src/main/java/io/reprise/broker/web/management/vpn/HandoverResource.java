@@ -49,7 +49,7 @@ public final class HandoverResource extends EngineResource {
         return SempAnswers.done(call.semp(), attributes(handovers.handOver(call.vpn(), node)));
     }
 
-    /** A single server is balanced. */
+    /** Does nothing on a single server. */
     @PUT
     @Path("action/rebalance")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR})

@@ -30,7 +30,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The figures of VPNs: {@link VpnStatistics} and {@link LiveStatistics} under their own names, and how many replays there are. */
+/**
+ * The monitor API for VPNs: the components of {@link VpnStatistics} and {@link LiveStatistics}, and the number of
+ * replays in each state.
+ */
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class MonitorVpns extends EngineResource {

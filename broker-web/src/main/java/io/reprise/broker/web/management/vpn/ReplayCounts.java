@@ -3,7 +3,7 @@ package io.reprise.broker.web.management.vpn;
 import io.reprise.broker.model.replay.ReplayState;
 import java.util.Map;
 
-/** How many endpoints of a VPN have a replay in each state, under SEMP's names (spec 2.4). */
+/** The number of a VPN's endpoints in each replay state, under SEMP's attribute names. */
 public record ReplayCounts(
         long msgReplayInitializingCount,
         long msgReplayActiveCount,

@@ -10,9 +10,9 @@ final class DataFolder {
     private DataFolder() {}
 
     /**
-     * Makes a new one, or checks an old one.
+     * Initializes a new folder, or validates an existing one.
      *
-     * @throws DatabaseFailure when it can't be written, or what is there is no MariaDB data
+     * @throws DatabaseFailure if the folder is not writable, is in use or holds no valid MariaDB data
      */
     static void prepare(Path folder, MariaDbBinaries binaries) {
         try {
@@ -20,7 +20,7 @@ final class DataFolder {
             if (!Files.isWritable(folder)) {
                 throw new DatabaseFailure("The data folder " + folder + " can't be written");
             }
-            // The server itself would try for its lock half a minute before it says so.
+            // MariaDB itself would wait half a minute for its lock before reporting this.
             if (PidFile.inFolder(folder).isPresent()) {
                 throw new DatabaseFailure(StartFailure.folderInUse(folder));
             }

@@ -8,10 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** MariaDB's own programs for a backup, with the options of {@code docs/operations.md}. Used by one thread. */
+/**
+ * Dumps and restores a database with MariaDB's own tools and the options in {@code docs/operations.md}. Not
+ * thread-safe.
+ */
 public final class DatabaseDump {
 
-    /** One transaction, so that it is of one moment; rows of 1 MB and more, read one by one; bytes that aren't text as digits. */
+    /**
+     * Takes a consistent snapshot in one transaction, streams the rows, which can exceed 1 MB, and writes binary data
+     * in hexadecimal.
+     */
     public static final List<String> OPTIONS =
             List.of("--single-transaction", "--quick", "--hex-blob", "--max-allowed-packet=64M");
 
@@ -19,7 +25,7 @@ public final class DatabaseDump {
 
     private DatabaseDump() {}
 
-    /** Writes a database of the server, which goes on working, into a file. */
+    /** Dumps a database to a file while the server keeps running. */
     public static void write(EmbeddedMariaDb server, String database, Path file) {
         List<String> arguments = new ArrayList<>(OPTIONS);
         arguments.add("--result-file=" + file.toAbsolutePath());
@@ -27,7 +33,7 @@ public final class DatabaseDump {
         run("mariadb-dump", server, file, arguments);
     }
 
-    /** Brings a file's content into a database that is empty. */
+    /** Loads a dump file into an empty database. */
     public static void load(EmbeddedMariaDb server, String database, Path file) {
         run(
                 "mariadb",

@@ -1,6 +1,9 @@
 package io.reprise.broker.it.database;
 
-/** The embedded database can't be had; the message is one line that says why and, where there is one, the way out. */
+/**
+ * Thrown when the embedded database cannot be started or used. The one-line message gives the cause and, if possible, a
+ * remedy.
+ */
 public final class DatabaseFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

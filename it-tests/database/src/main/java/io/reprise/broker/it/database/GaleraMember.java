@@ -60,7 +60,7 @@ public final class GaleraMember {
         }
     }
 
-    /** Shuts it down cleanly. */
+    /** Shuts the member down cleanly. */
     public void stop() {
         process().terminate(SYNC_LIMIT);
     }
@@ -70,7 +70,7 @@ public final class GaleraMember {
         process().pause();
     }
 
-    /** Separates it from the other members. Clients can still connect to it. */
+    /** Isolates the member from the others. Clients can still connect to it. */
     public void cutOff() {
         execute("SET GLOBAL wsrep_provider_options = 'gmcast.isolate=1'");
         isolated = true;

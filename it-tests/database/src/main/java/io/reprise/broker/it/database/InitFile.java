@@ -6,7 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** The statements that the server runs before it takes connections: database, user, password. Readable by us only. */
+/**
+ * The SQL file that creates the database and user before the server accepts connections. Only its owner can read it.
+ */
 final class InitFile {
 
     private InitFile() {}
@@ -14,7 +16,7 @@ final class InitFile {
     static void write(Path file, String database, String user, String password) throws IOException {
         Files.deleteIfExists(file);
         Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        // One statement a line: the server reads it so.
+        // The server requires one statement per line.
         Files.writeString(file, """
                 CREATE DATABASE IF NOT EXISTS %1$s CHARACTER SET utf8mb4;
                 CREATE OR REPLACE USER '%2$s'@'%%' IDENTIFIED BY '%3$s';

@@ -5,13 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How an embedded database is to run.
+ * The settings of an embedded database.
  *
- * @param folder holds its data, its log and its process id; made when missing, kept unless {@code temporary}
+ * @param folder holds the data, log and process id; created if missing, and kept unless {@code temporary}
  * @param temporary whether {@link EmbeddedMariaDb#close} deletes the folder
- * @param port TCP port on the loopback address, 0 for a free one
- * @param bufferPoolMb size of InnoDB's buffer pool in MB (2^20 bytes)
- * @param extraOptions further options of {@code mariadbd}, such as {@code --log-bin}; the last one of a name wins
+ * @param port the TCP port on the loopback address, or 0 for a free one
+ * @param bufferPoolMb the size of InnoDB's buffer pool in MB (2^20 bytes)
+ * @param extraOptions additional options for {@code mariadbd}, such as {@code --log-bin}; if an option is repeated, the
+ *     last value applies
  */
 public record MariaDbSettings(Path folder, boolean temporary, int port, int bufferPoolMb, List<String> extraOptions) {
 
@@ -20,12 +21,12 @@ public record MariaDbSettings(Path folder, boolean temporary, int port, int buff
         extraOptions = List.copyOf(extraOptions);
     }
 
-    /** Data kept in the folder between runs, a free port. */
+    /** Returns settings with a free port and a folder that is kept between runs. */
     public static MariaDbSettings kept(Path folder) {
         return new MariaDbSettings(folder, false, 0, 256, List.of());
     }
 
-    /** Data in the folder until closed, a free port. */
+    /** Returns settings with a free port and a folder that is deleted on close. */
     public static MariaDbSettings temporary(Path folder) {
         return new MariaDbSettings(folder, true, 0, 256, List.of());
     }

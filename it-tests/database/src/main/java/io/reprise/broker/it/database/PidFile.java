@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The file in which a running MariaDB says its process id. */
+/** The file to which a running MariaDB writes its process id. */
 final class PidFile {
 
     private PidFile() {}
@@ -14,7 +14,10 @@ final class PidFile {
         return folder.resolve("mariadb.pid");
     }
 
-    /** The MariaDB process named there, if it is running; a number that went to another program since is none. */
+    /**
+     * Returns the id of the MariaDB process that is running in a folder. An id that another program has reused is
+     * ignored.
+     */
     static Optional<Long> inFolder(Path folder) {
         try {
             long pid = Long.parseLong(Files.readString(path(folder)).strip());

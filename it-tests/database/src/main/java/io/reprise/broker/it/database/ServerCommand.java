@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The command line of the database server: the settings that the log's rules ask for (LOG.md L3, L9, L30). */
+/** Builds the database server's command line, with the settings that the broker's log requires (LOG.md L3, L9, L30). */
 final class ServerCommand {
 
     private static final long MB = 1 << 20;
@@ -28,8 +28,8 @@ final class ServerCommand {
                 "--bind-address=127.0.0.1",
                 "--port=" + port,
                 "--socket=",
-                // Without a certificate of its own it is up in 0.3 s instead of 3 s; it hears the loopback address
-                // only.
+                // Without generating a certificate, start-up takes 0.3 s instead of 3 s. The server listens only on the
+                // loopback address.
                 "--skip-ssl",
                 "--skip-name-resolve",
                 "--character-set-server=utf8mb4",
@@ -47,7 +47,10 @@ final class ServerCommand {
         return command;
     }
 
-    /** 1 GB where the disk has room: below it p99.9 of a commit is 49 ms instead of 8 ms (LOG.md L9). */
+    /**
+     * Returns 1 GB if the disk has enough space. A smaller redo log raises the p99.9 commit latency from 8 ms to 49 ms
+     * (LOG.md L9).
+     */
     private static long redoLogBytes(Path folder) throws IOException {
         long usable = Files.getFileStore(folder).getUsableSpace();
         return usable >= ROOM_FOR_A_LARGE_REDO_LOG_BYTES ? 1_024 * MB : 96 * MB;

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Turns what the MariaDB server printed before it gave up into one line that says what is wrong. */
+/** Derives a one-line error message from the output of a MariaDB server that failed to start. */
 final class StartFailure {
 
     private static final Pattern MISSING_LIBRARY = Pattern.compile("error while loading shared libraries: ([^:]+):");
@@ -15,7 +15,7 @@ final class StartFailure {
 
     private StartFailure() {}
 
-    /** For a program that doesn't even print its version. */
+    /** Explains why the program could not even print its version. */
     static String ofProgram(Path program, String output) {
         Matcher library = MISSING_LIBRARY.matcher(output);
         if (library.find()) {
@@ -30,12 +30,12 @@ final class StartFailure {
                 + output.lines().findFirst().orElse("nothing") + "'";
     }
 
-    /** True when the port was taken between our look and the server's. */
+    /** Returns whether another process took the port between the availability check and the server's bind. */
     static boolean isBusyPort(List<String> output) {
         return output.stream().anyMatch(line -> line.contains("Address already in use"));
     }
 
-    /** For a server that ended before it was ready. */
+    /** Explains why the server exited before it was ready. */
     static String ofServer(MariaDbSettings settings, int port, List<String> output, Path log) {
         if (isBusyPort(output)) {
             return busyPort(port);

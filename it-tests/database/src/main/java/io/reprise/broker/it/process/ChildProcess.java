@@ -12,15 +12,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A process started by a test or by the run, whose output goes to a log file and is watched for the line that says it is
- * ready.
+ * A process started by a test or the launcher. Its output goes to a log file, and is watched for the line that signals
+ * readiness.
  *
- * <p>The process does not hear the terminal's Ctrl-C: whoever started it stops it, in the order it wants. Any thread may
- * call the methods; one thread at a time should start and stop.
+ * <p>The process ignores the terminal's Ctrl-C, so that the parent controls the shutdown order. Any thread may call the
+ * methods, but only one at a time should start or stop it.
  */
 public final class ChildProcess {
 
-    /** What became of the wait for the ready line. */
+    /** The result of waiting for the ready line. */
     public enum Readiness {
         READY,
         ENDED,
@@ -42,7 +42,7 @@ public final class ChildProcess {
     /**
      * Starts the process.
      *
-     * @throws UncheckedIOException when the program can't be executed or the log file can't be written
+     * @throws UncheckedIOException if the program cannot be executed or the log file cannot be written
      */
     public static ChildProcess start(ProcessOrder order) {
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "trap '' INT HUP; exec \"$0\" \"$@\""));
@@ -61,7 +61,7 @@ public final class ChildProcess {
         }
     }
 
-    /** Waits until the ready line was printed, the process ended, or the time is over. */
+    /** Waits until the ready line is printed, the process exits or the timeout expires. */
     public Readiness awaitReady(Duration atMost) {
         try {
             return output.ready().get(atMost.toMillis(), TimeUnit.MILLISECONDS) ? Readiness.READY : Readiness.ENDED;
@@ -75,7 +75,7 @@ public final class ChildProcess {
         }
     }
 
-    /** The last lines it printed, oldest first, at most {@value OutputWatch#KEPT_LINES}. */
+    /** Returns up to {@value OutputWatch#KEPT_LINES} of the last output lines, oldest first. */
     public List<String> lastLines() {
         return output.lastLines();
     }
@@ -88,14 +88,16 @@ public final class ChildProcess {
         return process.isAlive();
     }
 
-    /** The exit status of a process that has ended. */
+    /** Returns the exit status of a process that has ended. */
     public int exitStatus() {
         return process.exitValue();
     }
 
-    /** Asks it to end (SIGTERM), a paused one too, and waits; one that doesn't end in time is killed. */
+    /**
+     * Sends SIGTERM, resuming the process if it is paused, and waits. Kills the process if it does not exit in time.
+     */
     public void terminate(Duration atMost) {
-        // By the handle: the process's own method would close its output, and its last lines were lost.
+        // Process.destroy() would close the output stream and lose the last lines, so use the handle.
         process.toHandle().destroy();
         trySignal("CONT");
         if (!ended(atMost)) {
@@ -103,7 +105,7 @@ public final class ChildProcess {
         }
     }
 
-    /** Ends it at once (SIGKILL) and returns when it is gone. */
+    /** Sends SIGKILL, and waits until the process has exited. */
     public void kill() {
         process.toHandle().destroyForcibly();
         if (!ended(Duration.ofSeconds(30))) {
@@ -111,22 +113,22 @@ public final class ChildProcess {
         }
     }
 
-    /** Stops it from running (SIGSTOP) without ending it, as a long pause of its machine would. */
+    /** Sends SIGSTOP, which simulates a long pause of the machine. */
     public void pause() {
         signal("STOP");
     }
 
-    /** Lets a paused one run on (SIGCONT). */
+    /** Sends SIGCONT to resume a paused process. */
     public void resume() {
         signal("CONT");
     }
 
-    /** Has a virtual machine print what all its threads do (SIGQUIT) among its output. */
+    /** Sends SIGQUIT, which makes a JVM write a thread dump to its output. */
     public void printThreads() {
         signal("QUIT");
     }
 
-    /** Waits until it has ended; false when the time is over. */
+    /** Waits for the process to exit. Returns false on timeout. */
     public boolean ended(Duration atMost) {
         try {
             boolean ended = process.waitFor(atMost.toMillis(), TimeUnit.MILLISECONDS);
@@ -159,7 +161,7 @@ public final class ChildProcess {
         }
     }
 
-    /** The file its output goes to. */
+    /** Returns the file that receives the output. */
     public Path log() {
         return output.log();
     }

@@ -10,12 +10,12 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/** Copies and deletes folders with all that is in them. */
+/** Copies and deletes folders recursively. */
 public final class FileTree {
 
     private FileTree() {}
 
-    /** Copies a folder's content into another one, which is made when missing. */
+    /** Copies a folder's content into another folder, which is created if missing. */
     public static void copy(Path from, Path to) throws IOException {
         Files.walkFileTree(from, new SimpleFileVisitor<>() {
             @Override
@@ -32,7 +32,7 @@ public final class FileTree {
         });
     }
 
-    /** Deletes a folder; one that isn't there is fine. */
+    /** Deletes a folder if it exists. */
     public static void delete(Path folder) throws IOException {
         if (!Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
             return;

@@ -6,12 +6,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 
-/** TCP ports of the loopback address. */
+/** Finds free TCP ports on the loopback address. */
 public final class FreePort {
 
     private FreePort() {}
 
-    /** A port that nobody listens on now; another process may still take it before its user does. */
+    /** Returns a port that is currently free. Another process may take it before the caller binds it. */
     public static int any() {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
@@ -20,7 +20,7 @@ public final class FreePort {
         }
     }
 
-    /** True when nobody listens on the port of the loopback address. */
+    /** Returns whether the port can be bound on the loopback address. */
     public static boolean isFree(int port) {
         try (ServerSocket socket = new ServerSocket()) {
             socket.setReuseAddress(true);

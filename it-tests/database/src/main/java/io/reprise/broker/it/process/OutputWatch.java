@@ -19,7 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** Copies a process's output to its log file, keeps the last lines, and completes when the ready line comes. */
+/** Copies a process's output to its log file, keeps the last lines, and detects the ready line. */
 final class OutputWatch {
 
     static final int KEPT_LINES = 400;
@@ -47,12 +47,15 @@ final class OutputWatch {
         return watch;
     }
 
-    /** True once the ready line came; false when the output ended without it. */
+    /** Completes with true when the ready line appears, or with false if the output ends without it. */
     CompletableFuture<Boolean> ready() {
         return ready;
     }
 
-    /** Waits until the last line of an ended process is in the log; a child of its own may hold the output open. */
+    /**
+     * Waits until all output of an exited process is in the log. The wait is bounded, because a child of that process
+     * may keep the stream open.
+     */
     void awaitCopied(Duration atMost) throws InterruptedException {
         copied.await(atMost.toMillis(), TimeUnit.MILLISECONDS);
     }

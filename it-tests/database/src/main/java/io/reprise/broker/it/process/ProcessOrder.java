@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * What to start and how to know that it is ready.
+ * Describes a process to start, and how to detect that it is ready.
  *
- * @param name what people call it, for messages
+ * @param name the name used in messages
  * @param command the program and its arguments
- * @param directory its working directory; made when missing
- * @param environment variables on top of this process's own
- * @param log the file its output is appended to
- * @param ready holds for the line of output that says it is ready
+ * @param directory the working directory; created if missing
+ * @param environment variables to add to those of this process
+ * @param log the file to which output is appended
+ * @param ready matches the output line that signals readiness
  */
 public record ProcessOrder(
         String name,

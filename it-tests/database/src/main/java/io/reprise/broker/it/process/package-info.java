@@ -1,4 +1,4 @@
-/** Child processes of tests and of the run: started, watched, stopped, killed and paused by their process id. */
+/** Starts, monitors, stops, kills and pauses the child processes of tests and the launcher. */
 @NullMarked
 package io.reprise.broker.it.process;
 

@@ -4,13 +4,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A datasource for applications, apart from the broker's own; bound as {@code java:jboss/datasources/<name>}.
+ * A datasource for applications, separate from the broker's, bound as {@code java:jboss/datasources/<name>}.
  *
- * @param name letters and digits
+ * @param name a name of letters and digits
  * @param kind how it takes part in transactions
- * @param url of a MariaDB database, with options
- * @param user of that database
- * @param password of that user
+ * @param url the URL of a MariaDB database, with options
+ * @param user the database user
+ * @param password the user's password
  */
 public record ApplicationDatasource(String name, Kind kind, String url, String user, String password) {
 
@@ -22,11 +22,14 @@ public record ApplicationDatasource(String name, Kind kind, String url, String u
         LAST_RESOURCE
     }
 
-    /** The commands that add it; what differs from run to run comes in as system properties. */
+    /**
+     * Returns the CLI command that adds the datasource. Values that differ between runs are passed as system
+     * properties.
+     */
     String script() {
         String common = "--name=%1$s --jndi-name=java:jboss/datasources/%1$s --driver-name=reprise-mariadb-driver.jar"
                 + " --user-name=${%2$s.user} --password=${%2$s.password} --max-pool-size=100"
-                // After the database's restart no dead connection is given out.
+                // Validation discards stale connections after a database restart.
                 + " --validate-on-match=true --background-validation=false"
                 + " --valid-connection-checker-class-name=org.jboss.jca.adapters.jdbc.extensions.novendor.JDBC4ValidConnectionChecker"
                 + " --exception-sorter-class-name=org.jboss.jca.adapters.jdbc.extensions.mysql.MySQLExceptionSorter";

@@ -9,11 +9,11 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * A person or program known to the server's realm for applications.
+ * A user in the server's application realm.
  *
- * @param name of the user
- * @param password in clear
- * @param roles such as {@code reprise-admin}
+ * @param name the user name
+ * @param password the password in clear text
+ * @param roles role names such as {@code reprise-admin}
  */
 public record ApplicationUser(String name, String password, List<String> roles) {
 
@@ -23,7 +23,7 @@ public record ApplicationUser(String name, String password, List<String> roles) 
         roles = List.copyOf(roles);
     }
 
-    /** One with a password made up now: 18 random bytes, in letters that need no quoting. */
+    /** Creates a user whose password is 18 random bytes, encoded in characters that need no quoting. */
     public static ApplicationUser withGeneratedPassword(String name, String... roles) {
         byte[] random = new byte[18];
         new SecureRandom().nextBytes(random);
@@ -31,7 +31,7 @@ public record ApplicationUser(String name, String password, List<String> roles) 
                 name, Base64.getUrlEncoder().withoutPadding().encodeToString(random), List.of(roles));
     }
 
-    /** The line of {@code application-users.properties}: the realm's own digest, not the password. */
+    /** Returns the line for {@code application-users.properties}, which holds the realm's digest of the password. */
     public String userLine() {
         try {
             byte[] digest = MessageDigest.getInstance("MD5")
@@ -42,7 +42,7 @@ public record ApplicationUser(String name, String password, List<String> roles) 
         }
     }
 
-    /** The line of {@code application-roles.properties}. */
+    /** Returns the line for {@code application-roles.properties}. */
     public String rolesLine() {
         return name + "=" + String.join(",", roles);
     }

@@ -30,7 +30,10 @@ public final class ClusterNode {
         this.server = WildFlyServer.create(network.attach(named), commands(settings));
     }
 
-    /** The script keeps its expressions, so that all nodes share one cached configuration. Its conditions need values meanwhile. */
+    /**
+     * The script keeps its expressions unresolved, so that all nodes share one cached configuration. Its conditions
+     * need values while it runs.
+     */
     private static List<String> commands(ServerSettings settings) {
         Map<String, String> inputs = new TreeMap<>(settings.properties());
         inputs.keySet().removeIf(key -> !key.startsWith("reprise.cluster."));

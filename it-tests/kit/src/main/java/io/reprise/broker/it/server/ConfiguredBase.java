@@ -20,8 +20,9 @@ import java.util.Objects;
 import org.wildfly.core.launcher.CliCommandBuilder;
 
 /**
- * Base directories as an offline {@code jboss-cli} left them, one for each different script, beside the distribution.
- * The command line takes 4 seconds, a copy of its result none, and what differs from run to run is a system property.
+ * Caches server base directories configured by an offline {@code jboss-cli}, one for each distinct script, beside the
+ * distribution. Running the CLI takes 4 seconds, while copying its result is almost instant. Values that differ between
+ * runs are system properties.
  */
 public final class ConfiguredBase {
 
@@ -35,7 +36,7 @@ public final class ConfiguredBase {
         this.script = script;
     }
 
-    /** Fills an empty or missing directory with the configured server's base. */
+    /** Copies the configured base directory into an empty or missing directory. */
     public static void layOut(WildFlyHome home, ServerConfiguration configuration, Path baseDirectory)
             throws IOException {
         layOut(home, configuration.script(List.of()), baseDirectory);

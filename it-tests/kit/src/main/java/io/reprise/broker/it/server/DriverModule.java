@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.Objects;
 
-/** The MariaDB driver as a module of the server, in a module folder of the server's own. */
+/** Installs the MariaDB driver as a module in the server's own module folder. */
 final class DriverModule {
 
     private DriverModule() {}
@@ -16,7 +16,7 @@ final class DriverModule {
         return baseDirectory.resolve("modules");
     }
 
-    /** Takes the driver from this process's own class path. */
+    /** Copies the driver from this process's class path. */
     static void add(Path baseDirectory) throws IOException {
         Path main = Files.createDirectories(folder(baseDirectory)
                 .resolve("org")

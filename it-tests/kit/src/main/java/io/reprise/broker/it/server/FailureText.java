@@ -3,7 +3,7 @@ package io.reprise.broker.it.server;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the reason in what the server's management says about a failure: nested lists of services, over many lines. */
+/** Extracts the cause from a WildFly management failure description, which is a multi-line list of nested services. */
 final class FailureText {
 
     private static final Pattern FAILED_SERVICE =
@@ -12,7 +12,7 @@ final class FailureText {
 
     private FailureText() {}
 
-    /** One line: the last cause of the first failed service, or all of it when there is none. */
+    /** Returns, as one line, the root cause of the first failed service, or the whole description if it names none. */
     static String oneLine(String description) {
         Matcher service = FAILED_SERVICE.matcher(description);
         String relevant = service.find() ? service.group(1) : description;

@@ -8,7 +8,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Properties;
 
-/** The server's system properties in a file that only we can read: passwords are no business of the process list. */
+/**
+ * Writes the server's system properties to a file that only its owner can read, which keeps passwords out of the
+ * process list.
+ */
 final class PropertiesFile {
 
     private PropertiesFile() {}

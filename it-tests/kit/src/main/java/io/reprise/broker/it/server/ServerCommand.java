@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.wildfly.core.launcher.StandaloneCommandBuilder;
 
-/** The command line of a server, and the lines of its log that say how the boot went. */
+/** Builds a WildFly server's command line, and interprets its boot log. */
 final class ServerCommand {
 
-    /** WFLYSRV0025 and 0026: the boot is over, without or with errors. */
+    /** WFLYSRV0025 and WFLYSRV0026 report that the boot has finished, without and with errors respectively. */
     static final Predicate<String> BOOT_IS_OVER =
             line -> line.contains("WFLYSRV0025:") || line.contains("WFLYSRV0026:");
 
@@ -26,7 +26,7 @@ final class ServerCommand {
                 .addServerArgument("-Djboss.management.http.port=" + ports.management())
                 .addServerArgument("-Djboss.tx.node.id=" + nodeIdentifier);
         command.addJavaOptions(settings.javaOptions());
-        // Not from the properties' file: the server looks for its folders before it reads that.
+        // This cannot go in the properties file, because the server resolves its folders before reading that.
         Optional.ofNullable(settings.properties().get(ServerSettings.DATA_DIRECTORY))
                 .ifPresent(data -> command.addServerArgument("-D" + ServerSettings.DATA_DIRECTORY + "=" + data));
         return command.build();
@@ -40,7 +40,7 @@ final class ServerCommand {
         return output.stream().anyMatch(line -> line.contains("Address already in use"));
     }
 
-    /** The first thing the server complained of. */
+    /** Returns the first error in the output. */
     static String firstError(List<String> output) {
         return output.stream()
                 .filter(line -> line.contains(" ERROR ") || line.contains(" FATAL "))

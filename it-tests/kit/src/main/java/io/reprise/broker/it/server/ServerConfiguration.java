@@ -10,14 +10,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is in the server's configuration file: {@code standalone-full.xml}, made slim, with the broker's datasource and
+ * The content of a server's configuration file: a reduced {@code standalone-full.xml} with the broker's datasource and
  * defaults.
  *
- * @param prepared whether the broker's datasource and defaults are there, so that its EAR can be deployed
- * @param artemis whether the server's own Artemis broker stays, on its journal, as the benchmark's peer
- * @param microProfileHealth whether the server has MicroProfile Health, which its management then answers to everybody
- * @param datasources further datasources, for applications
- * @param replace whether the default connection factory, {@code java:/JmsXA} and {@code java:/ConnectionFactory} are Reprise's
+ * @param prepared whether it has the broker's datasource and defaults, so that the EAR can be deployed
+ * @param artemis whether the server keeps its journal-based Artemis broker, for comparison in benchmarks
+ * @param microProfileHealth whether the server has MicroProfile Health, which the management port then serves without
+ *     authentication
+ * @param datasources additional datasources for applications
+ * @param replace whether the default connection factory, {@code java:/JmsXA} and {@code java:/ConnectionFactory} are
+ *     Reprise's
  */
 public record ServerConfiguration(
         boolean prepared,
@@ -47,22 +49,25 @@ public record ServerConfiguration(
         return new ServerConfiguration(true, true, false, List.of(), true);
     }
 
-    /** Reprise alone. */
+    /** Returns a configuration with Reprise and without Artemis. */
     public static ServerConfiguration reprise() {
         return new ServerConfiguration(true, false, false, List.of());
     }
 
-    /** A server that has never heard of Reprise: what a suite's set-up task starts from. */
+    /** Returns a configuration without any Reprise settings, which is the starting point for a suite's setup task. */
     public static ServerConfiguration unprepared() {
         return new ServerConfiguration(false, false, false, List.of());
     }
 
-    /** Beside it the server's own Artemis: its adapter {@code activemq-ra.rar}, its factory {@code java:/JmsXA}. */
+    /**
+     * Returns a copy that keeps the server's Artemis, with its adapter {@code activemq-ra.rar} and its factory {@code
+     * java:/JmsXA}.
+     */
     public ServerConfiguration withArtemis() {
         return new ServerConfiguration(prepared, true, microProfileHealth, datasources, replace);
     }
 
-    /** With MicroProfile Health, as {@code docs/operations.md} has it. */
+    /** Returns a copy with MicroProfile Health, as described in {@code docs/operations.md}. */
     public ServerConfiguration withMicroProfileHealth() {
         return new ServerConfiguration(prepared, artemis, true, datasources, replace);
     }
@@ -73,7 +78,7 @@ public record ServerConfiguration(
         return new ServerConfiguration(prepared, artemis, microProfileHealth, all, replace);
     }
 
-    /** The commands for an embedded server; equal configurations give equal texts. */
+    /** Returns the CLI script for an embedded server. Equal configurations give identical scripts. */
     String script(List<String> additions) {
         List<String> parts = new ArrayList<>();
         parts.add("embed-server --server-config=" + FILE + " --std-out=discard");

@@ -1,6 +1,8 @@
 package io.reprise.broker.it.server;
 
-/** The server can't be had, or refused a deployment or an operation; the message is one line that says why. */
+/**
+ * Thrown when the server cannot start, or rejects a deployment or an operation. The one-line message gives the cause.
+ */
 public final class ServerFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -15,10 +15,10 @@ import org.wildfly.plugin.tools.Deployment;
 import org.wildfly.plugin.tools.DeploymentManager;
 import org.wildfly.plugin.tools.DeploymentResult;
 
-/** Administration of a running server over its management port. Calls block until the server has done what they ask. */
+/** Administers a running server through its management port. Calls block until the operation is complete. */
 public final class ServerManagement implements AutoCloseable {
 
-    /** By itself it waits five seconds, which a busy machine needs for the classes alone. */
+    /** The default is five seconds, which a busy machine can spend on class loading alone. */
     private static final int CONNECT_MILLIS = 60_000;
 
     private final ModelControllerClient client;
@@ -27,7 +27,7 @@ public final class ServerManagement implements AutoCloseable {
         this.client = client;
     }
 
-    /** Connects to a server of this machine and this user; the first call opens the connection. */
+    /** Creates a client for a local server that runs as the same user. The first call opens the connection. */
     public static ServerManagement connect(int port) {
         return new ServerManagement(
                 ModelControllerClient.Factory.create(new ModelControllerClientConfiguration.Builder()
@@ -37,12 +37,14 @@ public final class ServerManagement implements AutoCloseable {
                         .build()));
     }
 
-    /** Works over a connection that somebody else opened, and closes it with this. */
+    /** Wraps an existing connection, which {@link #close} also closes. */
     public static ServerManagement over(ModelControllerClient client) {
         return new ServerManagement(client);
     }
 
-    /** Deploys a file under its own name, or replaces the deployment of that name while others depend on it. */
+    /**
+     * Deploys a file under its own name. An existing deployment of that name is replaced, even if others depend on it.
+     */
     public void deploy(Path file) {
         try (Deployment deployment = Deployment.of(file)) {
             deploy(deployment);
@@ -65,9 +67,9 @@ public final class ServerManagement implements AutoCloseable {
     }
 
     /**
-     * Stops and removes a deployment, also one that others depend on: those go down and wait for it to return.
+     * Stops and removes a deployment. Deployments that depend on it stop until it is deployed again.
      *
-     * @param name the file name it was deployed under
+     * @param name the name under which it was deployed
      */
     public void undeploy(String name) {
         ModelNode address = Operations.createAddress(ClientConstants.DEPLOYMENT, name);
@@ -86,9 +88,9 @@ public final class ServerManagement implements AutoCloseable {
     }
 
     /**
-     * Carries out an operation and returns its result.
+     * Executes an operation and returns its result.
      *
-     * @throws ServerFailure when the server answers with a failure
+     * @throws ServerFailure if the operation fails
      */
     public ModelNode call(ModelNode operation) {
         try {
@@ -104,7 +106,7 @@ public final class ServerManagement implements AutoCloseable {
         }
     }
 
-    /** The connection itself, for what this class has no words for. */
+    /** Returns the underlying client, for operations that this class does not offer. */
     public ModelControllerClient client() {
         return client;
     }

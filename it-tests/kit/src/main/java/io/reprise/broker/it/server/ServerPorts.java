@@ -3,14 +3,14 @@ package io.reprise.broker.it.server;
 import io.reprise.broker.it.process.FreePort;
 
 /**
- * The two ports a server listens on, of the loopback address.
+ * The two loopback ports of a server.
  *
- * @param http of applications
- * @param management of the server's administration
+ * @param http the port for applications
+ * @param management the port for administration
  */
 record ServerPorts(int http, int management) {
 
-    /** The given ones, a free one where 0 is given. */
+    /** Returns the configured ports, with a free port in place of each 0. */
     static ServerPorts of(ServerSettings settings) {
         int http = settings.httpPort() == 0 ? FreePort.any() : settings.httpPort();
         int management = settings.managementPort();

@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How a server is to run. Made by {@link #in} and changed by the {@code with…} methods.
+ * The settings of a server. Create them with {@link #in}, and modify them with the {@code with…} methods.
  *
  * @param home the WildFly distribution
- * @param baseDirectory holds its configuration, data, content and log; laid out anew by {@link WildFlyServer#create}
- * @param httpPort on the loopback address, 0 for a free one
- * @param managementPort on the loopback address, 0 for a free one
- * @param configuration what its configuration file holds
- * @param users of the realm for applications
- * @param javaOptions of its virtual machine
- * @param properties its system properties
+ * @param baseDirectory holds the configuration, data, deployments and log; recreated by {@link WildFlyServer#create}
+ * @param httpPort a loopback port, or 0 for a free one
+ * @param managementPort a loopback port, or 0 for a free one
+ * @param configuration the content of the configuration file
+ * @param users the users of the application realm
+ * @param javaOptions the JVM options
+ * @param properties the system properties
  */
 public record ServerSettings(
         WildFlyHome home,
@@ -29,7 +29,7 @@ public record ServerSettings(
         List<String> javaOptions,
         Map<String, String> properties) {
 
-    /** What the broker asks of its JDBC driver (LOG.md L1). */
+    /** The JDBC driver options that the broker requires (LOG.md L1). */
     public static final String JDBC_OPTIONS =
             "useServerPrepStmts=true&tcpKeepAlive=true&socketTimeout=30000&connectTimeout=10000";
 
@@ -43,7 +43,7 @@ public record ServerSettings(
         properties = Map.copyOf(properties);
     }
 
-    /** Reprise's configuration, free ports, 512 MB of heap. */
+    /** Returns the default settings: Reprise's configuration, free ports and a 512 MB heap. */
     public static ServerSettings in(Path baseDirectory) {
         return new ServerSettings(
                 WildFlyHome.fromBuild(),
@@ -56,12 +56,12 @@ public record ServerSettings(
                 Map.of());
     }
 
-    /** The broker's datasource reads and writes this database. */
+    /** Points the broker's datasource at this database. */
     public ServerSettings withDatabase(EmbeddedMariaDb database) {
         return withDatabase(database.jdbcUrl() + "?" + JDBC_OPTIONS, database.user(), database.password());
     }
 
-    /** The broker's datasource reads and writes the database of this URL, options included. */
+    /** Points the broker's datasource at this URL, which must include the driver options. */
     public ServerSettings withDatabase(String url, String user, String password) {
         return withProperty("reprise.db.url", url)
                 .withProperty("reprise.db.user", user)
@@ -88,7 +88,7 @@ public record ServerSettings(
                 home, baseDirectory, httpPort, managementPort, configuration, all, javaOptions, properties);
     }
 
-    /** Replaces the options of the virtual machine; the default is {@code -Xmx512m} alone. */
+    /** Replaces the JVM options. The default is just {@code -Xmx512m}. */
     public ServerSettings withJavaOptions(String... options) {
         return new ServerSettings(
                 home, baseDirectory, httpPort, managementPort, configuration, users, List.of(options), properties);
@@ -98,20 +98,22 @@ public record ServerSettings(
         return withProperties(Map.of(name, value));
     }
 
-    /** Beans in a message-driven bean's pool: at least as many as its sessions, or those wait (WILDFLY.md 6). */
+    /**
+     * Sets the pool size for message-driven beans. Sessions wait if there are fewer beans than sessions (WILDFLY.md 6).
+     */
     public ServerSettings withMdbPool(int beans) {
         return withProperty("reprise.mdb.pool", Integer.toString(beans));
     }
 
-    /** The transaction manager looks for branches to recover so often, and waits so long between its two passes. */
+    /** Sets both the transaction manager's recovery period and the pause between its two recovery passes. */
     public ServerSettings withRecoveryEvery(int seconds) {
         return withProperty("RecoveryEnvironmentBean.periodicRecoveryPeriod", Integer.toString(seconds))
                 .withProperty("RecoveryEnvironmentBean.recoveryBackoffPeriod", Integer.toString(seconds));
     }
 
     /**
-     * Keeps the server's data, its transaction log above all, in a directory that outlives the base directory, under the
-     * name by which the transaction manager knows its own branches there.
+     * Keeps the server's data, especially its transaction log, in a directory that outlives the base directory. The
+     * transaction manager recognizes its own branches by the node identifier.
      */
     public ServerSettings withData(Path directory, String nodeIdentifier) {
         return withProperty(DATA_DIRECTORY, directory.toAbsolutePath().toString())

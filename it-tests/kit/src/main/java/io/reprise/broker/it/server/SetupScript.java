@@ -7,10 +7,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The administrator's script, {@code reprise-setup.cli}: what the kit's own servers get is what it says. Immutable. */
+/**
+ * Reads {@code reprise-setup.cli}, so that the kit configures its servers with the same commands as an administrator
+ * does. Immutable.
+ */
 public final class SetupScript {
 
-    /** The name of the driver, whether it is deployed or a module. */
+    /** The name of the JDBC driver, both as a deployment and as a module. */
     public static final String DRIVER = "reprise-mariadb-driver.jar";
 
     private static final Pattern ARGUMENT = Pattern.compile("([a-z-]+)=(?:\"([^\"]*)\"|([^,]*))(?:, |$)");
@@ -25,7 +28,7 @@ public final class SetupScript {
         this.replaceCommands = lines.subList(lines.indexOf("batch") + 1, lines.indexOf("holdback-batch reprise"));
     }
 
-    /** The one on the class path. */
+    /** Reads the script from the class path. */
     public static SetupScript read() {
         return new SetupScript(ServerConfiguration.resource("reprise-setup.cli")
                 .lines()
@@ -40,16 +43,19 @@ public final class SetupScript {
                 .toList();
     }
 
-    /** What it does in its batch, but for the driver, which the kit brings as a module. */
+    /**
+     * Returns the commands of the script's batch, except the deployment of the driver, which the kit installs as a
+     * module.
+     */
     List<String> commands() {
         return commands.stream().filter(line -> !line.startsWith("deploy ")).toList();
     }
 
     /**
-     * What it gives to an operation.
+     * Returns the arguments that the script passes to an operation.
      *
      * @param operation such as {@code /subsystem=datasources/data-source=RepriseDS:add}
-     * @return values as written, expressions as they are
+     * @return the values as written, with expressions unresolved
      */
     public Map<String, String> arguments(String operation) {
         String line = commands.stream()

@@ -22,12 +22,12 @@ public final class WildFlyCluster implements AutoCloseable {
         }
     }
 
-    /** Lays out equal nodes in subfolders of the base directory, on free ports. Starts nothing. */
+    /** Creates identical nodes in subfolders of the base directory, on free ports. Does not start them. */
     public static WildFlyCluster create(ServerSettings common, int size) {
         return create(copies(common, size));
     }
 
-    /** Lays out one node for each of the settings. Starts nothing. */
+    /** Creates one node for each of the settings. Does not start them. */
     public static WildFlyCluster create(List<ServerSettings> nodes) {
         return new WildFlyCluster(nodes, false);
     }

@@ -5,13 +5,13 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An unpacked WildFly distribution. Nothing is ever written into it: every server has a base directory of its own.
+ * An unpacked WildFly distribution. It is never modified, because every server has its own base directory.
  *
- * @param folder the one that holds {@code jboss-modules.jar}
+ * @param folder the folder that contains {@code jboss-modules.jar}
  */
 public record WildFlyHome(Path folder) {
 
-    /** The system property that names the folder; the build sets it to what it unpacked. */
+    /** The system property that names the folder. The build sets it to the distribution that it unpacked. */
     public static final String PROPERTY = "reprise.wildfly.home";
 
     public WildFlyHome {
@@ -21,7 +21,7 @@ public record WildFlyHome(Path folder) {
         }
     }
 
-    /** The one that the build named. */
+    /** Returns the distribution named by {@link #PROPERTY}. */
     public static WildFlyHome fromBuild() {
         @Nullable String named = System.getProperty(PROPERTY);
         if (named == null || named.isBlank()) {

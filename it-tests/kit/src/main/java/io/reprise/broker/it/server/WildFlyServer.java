@@ -15,10 +15,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A WildFly server in a process of its own, on a base directory of its own.
+ * A WildFly server in a child process, with its own base directory.
  *
- * <p>Deployments stay over {@link #stop}, {@link #kill} and {@link #start}, as its ports and its transaction log do. An
- * instance is used by one thread at a time.
+ * <p>Deployments, ports and the transaction log are preserved across {@link #stop}, {@link #kill} and {@link #start}.
+ * Used by one thread at a time.
  */
 public final class WildFlyServer implements AutoCloseable {
 
@@ -27,7 +27,7 @@ public final class WildFlyServer implements AutoCloseable {
     private static final int PORT_TRIES = 5;
 
     private final ServerSettings settings;
-    /** Two servers that share a database must not recover each other's transactions; at most 23 bytes. */
+    /** Prevents servers that share a database from recovering each other's transactions. At most 23 bytes. */
     private final String nodeIdentifier;
 
     private @Nullable ServerPorts ports;
@@ -42,7 +42,7 @@ public final class WildFlyServer implements AutoCloseable {
                         UUID.randomUUID().toString().substring(0, 18));
     }
 
-    /** Lays out a fresh base directory, deleting what is there, and starts nothing yet. */
+    /** Creates a fresh base directory, deleting any existing content. Does not start the server. */
     public static WildFlyServer create(ServerSettings settings) {
         return create(settings, List.of());
     }
@@ -63,9 +63,9 @@ public final class WildFlyServer implements AutoCloseable {
     }
 
     /**
-     * Starts it and returns when its boot is over, deployments included.
+     * Starts the server, and returns when the boot has finished, including deployments.
      *
-     * @throws ServerFailure with one clear line: busy port, or the first error of the boot
+     * @throws ServerFailure if a port is in use, or with the first error of the boot
      */
     public void start() {
         if (start(false) == Boot.WITH_ERRORS) {
@@ -76,18 +76,18 @@ public final class WildFlyServer implements AutoCloseable {
         }
     }
 
-    /** As {@link #start}, but one that booted with errors, as without its database, stays up. */
+    /** Like {@link #start}, but leaves the server running after boot errors, such as an unavailable database. */
     public Boot startEvenWithErrors() {
         return start(true);
     }
 
-    /** How a boot ended. */
+    /** The result of a boot. */
     public enum Boot {
         CLEAN,
         WITH_ERRORS
     }
 
-    /** Ends it in good order: requests and deliveries finish, deployments stop. */
+    /** Shuts the server down cleanly: requests and deliveries finish, and deployments stop. */
     public void stop() {
         closeManagement();
         if (process != null && process.isAlive()) {
@@ -95,28 +95,28 @@ public final class WildFlyServer implements AutoCloseable {
         }
     }
 
-    /** SIGKILL. */
+    /** Sends SIGKILL. */
     public void kill() {
         running().kill();
         closeManagement();
     }
 
-    /** SIGSTOP: a long pause of its machine, connections stay. */
+    /** Sends SIGSTOP, which simulates a long pause of the machine. Connections stay open. */
     public void pause() {
         running().pause();
     }
 
-    /** SIGCONT after {@link #pause}. */
+    /** Sends SIGCONT, after {@link #pause}. */
     public void resume() {
         running().resume();
     }
 
-    /** What all its threads do, into its log: for a test that waited for something in vain. */
+    /** Writes a thread dump to the server's log, to diagnose a test that timed out. */
     public void printThreads() {
         running().printThreads();
     }
 
-    /** Stops it; its directory stays, for its log. */
+    /** Stops the server. Its directory is kept for the log. */
     @Override
     public void close() {
         stop();
@@ -130,7 +130,7 @@ public final class WildFlyServer implements AutoCloseable {
         return running().pid();
     }
 
-    /** Where applications answer: {@code http://127.0.0.1:<port>}, no path. */
+    /** Returns the base URI of applications, {@code http://127.0.0.1:<port>}, without a path. */
     public URI httpUri() {
         return URI.create("http://127.0.0.1:" + ports().http());
     }
@@ -139,17 +139,17 @@ public final class WildFlyServer implements AutoCloseable {
         return ports().management();
     }
 
-    /** What it printed, all boots in one file. */
+    /** Returns the file with the server's output from all boots. */
     public Path log() {
         return settings.baseDirectory().resolve("log").resolve("console.log");
     }
 
-    /** The last lines that this boot printed, at most 400. */
+    /** Returns up to 400 of the last output lines since the last start. */
     public List<String> lastLogLines() {
         return running().lastLines();
     }
 
-    /** Deployments and operations of the running server. */
+    /** Returns the management client of the running server. */
     public ServerManagement management() {
         ChildProcess alive = running();
         if (management == null) {

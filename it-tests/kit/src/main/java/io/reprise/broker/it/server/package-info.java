@@ -1,4 +1,4 @@
-/** A WildFly server of our own, in a process of its own: unpacked, configured, started, stopped, killed, deployed to. */
+/** Configures, starts, stops and kills WildFly servers in child processes, and deploys to them. */
 @NullMarked
 package io.reprise.broker.it.server;
 

@@ -4,15 +4,15 @@ import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.server.ServerSettings;
 
 /**
- * The MariaDB database a broker under test works on.
+ * The MariaDB database of a broker under test.
  *
- * @param url JDBC URL, options included
- * @param user who may create tables there
- * @param password of that user
+ * @param url the JDBC URL, including options
+ * @param user a user who may create tables
+ * @param password the user's password
  */
 public record BrokerDatabase(String url, String user, String password) {
 
-    /** A new empty one on this process's own server; nothing needs to be installed. */
+    /** Returns a schema on this process's embedded server, which needs no installation. */
     static BrokerDatabase embedded(String schema) {
         EmbeddedMariaDb server = SharedDatabase.server();
         return new BrokerDatabase(

@@ -7,10 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Where the built {@code broker-ear.ear} is. */
+/** Locates the built {@code broker-ear.ear}. */
 public final class BrokerEar {
 
-    /** The name it is deployed under; the adapter's name begins with it. */
+    /** The deployment name, which is also the prefix of the adapter's name. */
     public static final String NAME = "broker-ear.ear";
 
     /** The name of its adapter, as in {@code @ResourceAdapter}. */

@@ -15,7 +15,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A live subscriber by server-sent events, as a browser is one; what comes waits in memory. One thread reads, any may close it.
+ * A live subscriber that uses server-sent events, like a browser. Events are buffered in memory. One thread reads them,
+ * and any thread may close the stream.
  */
 public final class LiveStream implements Flow.Subscriber<String>, AutoCloseable {
     private static final HttpClient HTTP =
@@ -33,18 +34,18 @@ public final class LiveStream implements Flow.Subscriber<String>, AutoCloseable 
     private LiveStream() {}
 
     /**
-     * What was sent.
+     * A server-sent event.
      *
-     * @param name the message's type, or the status that follows the beginning
-     * @param id of the event, empty if it has none: to be sent back as {@code Last-Event-ID}
-     * @param data the message, of a status {@code {}}
+     * @param name the message type, or the status that follows the initial messages
+     * @param id the event id to send back as {@code Last-Event-ID}; empty if there is none
+     * @param data the message as JSON, or {@code {}} for a status
      */
     public record Event(String name, String id, String data) {
         public JsonObject json() {
             return StrictJson.parseTrusted(data);
         }
 
-        /** Such as {@code UPDATE 142}; of a status its name. */
+        /** Returns the type and content, such as {@code UPDATE 142}, or just the name of a status. */
         @Override
         public String toString() {
             return data.contains("\"content\"") ? name + " " + json().getString("content") : name;
@@ -52,12 +53,12 @@ public final class LiveStream implements Flow.Subscriber<String>, AutoCloseable 
     }
 
     /**
-     * Returns when the stream has begun.
+     * Opens a stream, and returns when the server has accepted it.
      *
-     * @param address of the stream, with its query
-     * @param authorization the header's value
-     * @param headers further ones, each as its name followed by its value
-     * @throws IllegalStateException if it was refused
+     * @param address the stream's URL, including the query
+     * @param authorization the value of the Authorization header
+     * @param headers additional headers, as alternating names and values
+     * @throws IllegalStateException if the request is rejected
      */
     public static LiveStream open(URI address, String authorization, String... headers) {
         LiveStream made = new LiveStream();
@@ -81,12 +82,12 @@ public final class LiveStream implements Flow.Subscriber<String>, AutoCloseable 
         events.add(END);
     }
 
-    /** The next event, waited for. */
+    /** Waits for the next event and returns it. */
     public Event next() throws InterruptedException {
         return events.take();
     }
 
-    /** So many events, each waited for, as texts such as {@code UPDATE 142}. */
+    /** Waits for {@code count} events, and returns them as strings such as {@code UPDATE 142}. */
     public List<String> next(int count) throws InterruptedException {
         List<String> texts = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -95,7 +96,7 @@ public final class LiveStream implements Flow.Subscriber<String>, AutoCloseable 
         return texts;
     }
 
-    /** Whether the server has ended it; what came before may still be read. */
+    /** Returns whether the server has ended the stream. Buffered events can still be read. */
     public boolean isEnded() {
         return events.contains(END);
     }

@@ -15,7 +15,7 @@ import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
 import org.wildfly.plugin.tools.server.ServerManager;
 
-/** The steps that put the broker on a running server and take it off again, by the server's management. */
+/** Installs the broker on a running server, and removes it again, through the management API. */
 final class PreparedServer {
 
     private static final ModelNode DATASOURCE =
@@ -36,7 +36,7 @@ final class PreparedServer {
         this.management = management;
     }
 
-    /** The driver as a deployment, and the datasource on it. */
+    /** Deploys the JDBC driver, and adds the datasource that uses it. */
     void addDatasource(BrokerDatabase database) {
         management.deploy(driverJar(), SetupScript.DRIVER);
         ModelNode add = Operations.createAddOperation(DATASOURCE);
@@ -55,7 +55,7 @@ final class PreparedServer {
         management.undeploy(SetupScript.DRIVER);
     }
 
-    /** Sets the adapter of beans that name none, or leaves them without; returns the one that was set before. */
+    /** Sets or clears the default resource adapter of message-driven beans, and returns the previous one. */
     Optional<String> makeDefaultAdapter(Optional<String> adapter) {
         ModelNode former = management.call(Operations.createReadAttributeOperation(EJB, DEFAULT_ADAPTER));
         management.call(adapter.map(name -> Operations.createWriteAttributeOperation(EJB, DEFAULT_ADAPTER, name))
@@ -63,7 +63,7 @@ final class PreparedServer {
         return former.isDefined() ? Optional.of(former.asString()) : Optional.empty();
     }
 
-    /** Lets messages as large as the broker takes come over HTTP. */
+    /** Raises the HTTP request size limit to fit the broker's largest message. */
     void raiseHttpLimit() {
         String largest = Objects.requireNonNull(
                 script.arguments("/subsystem=undertow/server=default-server/http-listener=default:write-attribute")
@@ -75,7 +75,7 @@ final class PreparedServer {
         management.call(Operations.createUndefineAttributeOperation(HTTP_LISTENER, HTTP_LIMIT));
     }
 
-    /** REST delivery points may push to this machine. */
+    /** Allows REST delivery points to post to this machine. */
     void allowPushing() {
         ModelNode add = Operations.createAddOperation(ALLOWED_TARGETS);
         add.get("value").set("127.0.0.1");
@@ -131,7 +131,7 @@ final class PreparedServer {
         return configurationFolder().resolve("application-roles.properties");
     }
 
-    /** The server runs on this machine: its folders are ours to write. */
+    /** The server runs on this machine, so its files can be written directly. */
     private Path configurationFolder() {
         ModelNode read = Operations.createReadAttributeOperation(
                 Operations.createAddress("core-service", "server-environment"), "config-dir");

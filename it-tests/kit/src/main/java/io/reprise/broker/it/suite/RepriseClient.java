@@ -28,8 +28,9 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.jboss.dmr.ModelNode;
 
 /**
- * A running broker, by its HTTP API (spec 5), for tests: publish, wait until a queue is drained, purge. Works on one VPN,
- * {@code default} unless said otherwise. Thread-safe. Whatever the broker refuses is an {@link IllegalStateException} with its answer.
+ * A test client for a running broker's HTTP API, with methods to publish, manage queues and wait for them to drain. It
+ * works on one VPN, initially {@code default}. A rejected request throws an {@link IllegalStateException} with the
+ * response. Thread-safe.
  */
 public final class RepriseClient {
 
@@ -44,11 +45,11 @@ public final class RepriseClient {
     private final String vpn;
 
     /**
-     * Sends nothing yet.
+     * Creates a client without sending a request.
      *
-     * @param server where the server's applications are, {@code http://host:port}
-     * @param user has all the {@code reprise-…} roles
-     * @param password of the user
+     * @param server the server's base URI, {@code http://host:port}
+     * @param user a user with all the {@code reprise-…} roles
+     * @param password the user's password
      */
     public RepriseClient(URI server, String user, String password) {
         this(
@@ -64,19 +65,19 @@ public final class RepriseClient {
         this.vpn = vpn;
     }
 
-    /** The same broker and user on another VPN. */
+    /** Returns a client for another VPN, with the same broker and user. */
     public RepriseClient ofVpn(String name) {
         return new RepriseClient(encoded(name), root, authorization);
     }
 
-    /** Creates a VPN; it is served when this returns. */
+    /** Creates a VPN, which is active when this returns. */
     public void createVpn(String name) {
         ModelNode body = new ModelNode();
         body.get("msgVpnName").set(name);
         call("POST", "SEMP/v2/config/msgVpns", body);
     }
 
-    /** Deletes a VPN that has nothing on it. */
+    /** Deletes an empty VPN. */
     public void deleteVpn(String name) {
         call("DELETE", "SEMP/v2/config/msgVpns/" + encoded(name), new ModelNode());
     }
@@ -97,11 +98,11 @@ public final class RepriseClient {
     }
 
     /**
-     * Any call under {@code SEMP/v2/config/msgVpns/<vpn>/}.
+     * Sends any request under {@code SEMP/v2/config/msgVpns/<vpn>/}.
      *
-     * @param path of the object or collection there, encoded
-     * @param attributes by their SEMP names; Boolean, Number or text
-     * @return the answer's {@code data}
+     * @param path the URL-encoded relative path of the object or collection
+     * @param attributes Boolean, Number or text values by their SEMP names
+     * @return the response's {@code data}
      */
     public ModelNode configure(String method, String path, Map<String, Object> attributes) {
         ModelNode body = new ModelNode();
@@ -109,7 +110,7 @@ public final class RepriseClient {
         return call(method, "SEMP/v2/config/msgVpns/" + vpn + "/" + path, body).get("data");
     }
 
-    /** Creates a queue that takes and gives messages; further attributes by their SEMP names. */
+    /** Creates a queue with ingress and egress enabled. Additional attributes use their SEMP names. */
     public void createQueue(String queue, Map<String, Object> attributes) {
         ModelNode body = new ModelNode();
         body.get("queueName").set(queue);
@@ -126,14 +127,14 @@ public final class RepriseClient {
         call("PATCH", "SEMP/v2/config/msgVpns/" + vpn + "/queues/" + encoded(queue), body);
     }
 
-    /** Lets a queue attract what matches the filter. */
+    /** Subscribes a queue to a topic filter. */
     public void subscribe(String queue, String filter) {
         ModelNode body = new ModelNode();
         body.get("subscriptionTopic").set(filter);
         call("POST", "SEMP/v2/config/msgVpns/" + vpn + "/queues/" + encoded(queue) + "/subscriptions", body);
     }
 
-    /** Whether there is a queue of that name. */
+    /** Returns whether the queue exists. */
     public boolean hasQueue(String queue) {
         return !call(
                         "GET",
@@ -144,7 +145,7 @@ public final class RepriseClient {
                 .isEmpty();
     }
 
-    /** How many topic endpoints there are that are gone with their owners. */
+    /** Returns the number of temporary topic endpoints. */
     public int temporaryTopicEndpoints() {
         return call(
                         "GET",
@@ -156,7 +157,7 @@ public final class RepriseClient {
                 .size();
     }
 
-    /** The queue no longer attracts what matches the filter; what is on it stays. */
+    /** Removes a subscription from a queue. Messages that are already queued stay. */
     public void unsubscribe(String queue, String filter) {
         call(
                 "DELETE",
@@ -164,7 +165,10 @@ public final class RepriseClient {
                 new ModelNode());
     }
 
-    /** Creates the VPN's replay log, switched on; further attributes by their SEMP names, {@code maxSpoolUsage} at least. */
+    /**
+     * Creates the VPN's replay log, with ingress and egress enabled. Additional attributes use their SEMP names, and
+     * must include {@code maxSpoolUsage}.
+     */
     public void createReplayLog(String log, Map<String, Object> attributes) {
         ModelNode body = new ModelNode();
         body.get("replayLogName").set(log);
@@ -181,7 +185,7 @@ public final class RepriseClient {
         call("PATCH", "SEMP/v2/config/msgVpns/" + vpn + "/replayLogs/" + encoded(log), body);
     }
 
-    /** The name of the VPN's replay log, if it has one. */
+    /** Returns the name of the VPN's replay log, if it has one. */
     public Optional<String> replayLog() {
         return call("GET", "SEMP/v2/config/msgVpns/" + vpn + "/replayLogs", new ModelNode())
                 .get("data")
@@ -191,16 +195,16 @@ public final class RepriseClient {
                 .findFirst();
     }
 
-    /** Deletes the VPN's replay log with what it holds. */
+    /** Deletes the VPN's replay log with its messages. */
     public void deleteReplayLog(String log) {
         call("DELETE", "SEMP/v2/config/msgVpns/" + vpn + "/replayLogs/" + encoded(log), new ModelNode());
     }
 
     /**
-     * Starts a replay of a queue, or counts what it would do ({@code dryRun}).
+     * Starts a replay on a queue, or previews it with {@code dryRun}.
      *
-     * @param attributes of {@code startReplay}, by their names; none for the whole log
-     * @return what it selects
+     * @param attributes the attributes of {@code startReplay}; empty to replay the whole log
+     * @return the response's {@code data}, which describes the selected range
      */
     public ModelNode startReplay(String queue, Map<String, Object> attributes) {
         ModelNode body = new ModelNode().setEmptyObject();
@@ -208,12 +212,12 @@ public final class RepriseClient {
         return call("PUT", action(queue, "startReplay"), body).get("data");
     }
 
-    /** Cancels the replay that runs on a queue. */
+    /** Cancels the running replay of a queue. */
     public void cancelReplay(String queue) {
         call("PUT", action(queue, "cancelReplay"), new ModelNode().setEmptyObject());
     }
 
-    /** Copies one message of the replay log to a queue; the id it has there. */
+    /** Copies a message from the replay log to a queue, and returns the copy's id. */
     public String copyFromReplayLog(String queue, String replicationGroupMsgId) {
         ModelNode body = new ModelNode();
         body.get("replicationGroupMsgId").set(replicationGroupMsgId);
@@ -222,7 +226,7 @@ public final class RepriseClient {
                 .asString();
     }
 
-    /** Returns when all that a replay selects is on the queue, and live messages follow; fails when that takes longer. */
+    /** Waits until all replayed messages are on the queue and live messages follow. Fails on timeout. */
     public void awaitReplayed(String queue, Duration atMost) {
         Awaitility.await("the replay of queue " + queue)
                 .atMost(atMost)
@@ -239,7 +243,7 @@ public final class RepriseClient {
         return "SEMP/v2/action/msgVpns/" + vpn + "/queues/" + encoded(queue) + "/" + action;
     }
 
-    /** The queue's figures, by their names in the monitor API, such as {@code spooledMsgCount}. */
+    /** Returns the queue's statistics by their names in the monitor API, such as {@code spooledMsgCount}. */
     public Map<String, ModelNode> statistics(String queue) {
         ModelNode data = call("GET", "SEMP/v2/monitor/msgVpns/" + vpn + "/queues/" + encoded(queue), new ModelNode())
                 .get("data");
@@ -248,7 +252,7 @@ public final class RepriseClient {
                         org.jboss.dmr.Property::getName, org.jboss.dmr.Property::getValue));
     }
 
-    /** One of the queue's figures. */
+    /** Returns one of the queue's statistics. */
     public long statistic(String queue, String name) {
         ModelNode figure = statistics(queue).get(name);
         if (figure == null) {
@@ -257,7 +261,7 @@ public final class RepriseClient {
         return figure.asLong();
     }
 
-    /** Transaction branches that are prepared and not decided. */
+    /** Returns the number of prepared transaction branches that are not yet committed or rolled back. */
     public int preparedBranches() {
         return call("GET", "SEMP/v2/monitor/msgVpns/" + vpn, new ModelNode())
                 .get("data", "preparedBranches")
@@ -298,12 +302,12 @@ public final class RepriseClient {
                         .uri());
     }
 
-    /** Messages on the queue now, in flight ones too. */
+    /** Returns the number of messages on the queue, including those in flight. */
     public long depth(String queue) {
         return statistic(queue, "spooledMsgCount");
     }
 
-    /** Returns when every message of the queue was acknowledged, those in flight too; fails when that takes longer. */
+    /** Waits until the queue is empty, including messages in flight. Fails on timeout. */
     public void awaitDrained(String queue, Duration atMost) {
         Awaitility.await("queue " + queue + " to be drained")
                 .atMost(atMost)
@@ -311,7 +315,7 @@ public final class RepriseClient {
                 .until(() -> depth(queue) == 0);
     }
 
-    /** Returns when so many consumers get messages of the queue, and so when the queue is there. */
+    /** Waits until the queue exists and has at least this many active consumers. */
     public void awaitConsumers(String queue, int consumers, Duration atMost) {
         Awaitility.await(consumers + " consumers on queue " + queue)
                 .atMost(atMost)
@@ -320,7 +324,7 @@ public final class RepriseClient {
                 .until(() -> statistic(queue, "activeFlows") >= consumers);
     }
 
-    /** Removes every message of the queue that is not in flight; returns how many that were. */
+    /** Deletes all messages of the queue that are not in flight, and returns their number. */
     public long purge(String queue) {
         return call("PUT", action(queue, "deleteMsgs"), new ModelNode().setEmptyObject())
                 .get("data", "deletedMsgCount")
@@ -328,9 +332,9 @@ public final class RepriseClient {
     }
 
     /**
-     * Returns when adapter, database and committer work.
+     * Waits until the adapter, the database and the committer are ready.
      *
-     * @throws IllegalStateException with the broker's own checks when they don't in time
+     * @throws IllegalStateException on timeout, with the broker's health checks in the message
      */
     public void awaitReady(Duration atMost) {
         try {
@@ -347,13 +351,13 @@ public final class RepriseClient {
         }
     }
 
-    /** The status alone is 200 as soon as any VPN is served. */
+    /** The HTTP status is not enough, because it is 200 as soon as any VPN is active. */
     private boolean allChecksAreUp() {
         HttpResponse<String> ready = exchange("GET", "health/ready", BodyPublishers.noBody(), "application/json");
         return ready.statusCode() == 200 && !ready.body().contains("\"DOWN\"");
     }
 
-    /** What the broker says of its parts now, as JSON; also when one of them is down. */
+    /** Returns the broker's health checks as JSON, even if one of them is down. */
     public String health() {
         return exchange("GET", "health", BodyPublishers.noBody(), "application/json")
                 .body();

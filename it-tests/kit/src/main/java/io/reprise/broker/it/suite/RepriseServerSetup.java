@@ -10,14 +10,15 @@ import org.jboss.as.arquillian.container.ManagementClient;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the broker on the server of an Arquillian suite, for one test class: {@code @ServerSetup(RepriseServerSetup.class)}.
+ * Installs the broker on an Arquillian server for one test class: {@code @ServerSetup(RepriseServerSetup.class)}.
  *
- * <p>The server gets the MariaDB driver, the broker's datasource, the broker's adapter as the default of message-driven
- * beans, a user for the HTTP API, leave to push to this machine, and {@code broker-ear.ear} (see {@link BrokerEar#file}). Its configuration must
- * have the messaging subsystem, as {@code standalone-full.xml} has. Afterwards all that is taken away again.
+ * <p>It adds the MariaDB driver, the broker's datasource, a user for the HTTP API and {@code broker-ear.ear} (see
+ * {@link BrokerEar#file}). It makes the broker's adapter the default for message-driven beans, and allows webhooks to
+ * this machine. All changes are reverted afterwards. The server needs the messaging subsystem, as in {@code
+ * standalone-full.xml}.
  *
- * <p>The database is a new one on an embedded MariaDB, unless a subclass names another. Arquillian calls it on the test's
- * side, once before and once after the class's deployments.
+ * <p>The broker gets a new database on an embedded MariaDB, unless a subclass supplies another. Arquillian calls this
+ * task in the test's JVM, once before and once after the class's deployments.
  */
 public class RepriseServerSetup implements ServerSetupTask {
 
@@ -28,12 +29,12 @@ public class RepriseServerSetup implements ServerSetupTask {
     private @Nullable String schema;
     private Optional<String> formerAdapter = Optional.empty();
 
-    /** The database of another server than the embedded one; that one's own when empty. */
+    /** Returns the database to use, or empty for a new one on the embedded server. */
     protected Optional<BrokerDatabase> database() {
         return Optional.empty();
     }
 
-    /** Talks to the broker that was set up last, in this process. */
+    /** Returns a client of the broker that was most recently set up in this process. */
     public static RepriseClient client() {
         if (client == null) {
             throw new IllegalStateException("No test class with @ServerSetup(RepriseServerSetup.class) is running");

@@ -15,7 +15,7 @@ public final class SharedDatabase {
 
     private SharedDatabase() {}
 
-    /** The server, running. */
+    /** Returns the running server, starting it if necessary. */
     public static synchronized EmbeddedMariaDb server() {
         if (server == null) {
             EmbeddedMariaDb started = EmbeddedMariaDb.startTemporary();
@@ -25,14 +25,14 @@ public final class SharedDatabase {
         return server;
     }
 
-    /** A new empty database on it; returns its name. */
+    /** Creates an empty database, and returns its name. */
     public static String newSchema() {
         String name = "suite_" + SCHEMAS.incrementAndGet();
         execute("CREATE DATABASE " + name + " CHARACTER SET utf8mb4");
         return name;
     }
 
-    /** Drops one made by {@link #newSchema}. */
+    /** Drops a database created by {@link #newSchema}. */
     public static void drop(String schema) {
         execute("DROP DATABASE " + schema);
     }

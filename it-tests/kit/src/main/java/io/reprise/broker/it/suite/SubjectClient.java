@@ -18,8 +18,8 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * Subjects of a running broker's VPN {@code default} by its HTTP API (spec 3.3, 3.4). Thread-safe. Whatever the broker refuses is an
- * {@link IllegalStateException} with its answer.
+ * A test client for the snapshots and live streams of a running broker's {@code default} VPN; see docs/live-http.md. A
+ * rejected request throws an {@link IllegalStateException} with the response. Thread-safe.
  */
 public final class SubjectClient {
 
@@ -30,11 +30,11 @@ public final class SubjectClient {
     private final String authorization;
 
     /**
-     * Sends nothing yet.
+     * Creates a client without sending a request.
      *
-     * @param server where the server's applications are, {@code http://host:port}
-     * @param user has the role {@code reprise-client}
-     * @param password of the user
+     * @param server the server's base URI, {@code http://host:port}
+     * @param user a user with the role {@code reprise-client}
+     * @param password the user's password
      */
     public SubjectClient(URI server, String user, String password) {
         this.root = server.resolve("/reprise/rest/");
@@ -47,12 +47,15 @@ public final class SubjectClient {
         exchange("POST", "produce?subject=" + encoded(subject), BodyPublishers.ofString(text));
     }
 
-    /** The same by a standard message: returns when it is handed over, and a server that dies may lose it. */
+    /**
+     * Publishes a text as a direct message ({@code standard} QoS). Returns when the broker has received it; a crash may
+     * lose it.
+     */
     public void publishStandard(String subject, String text) {
         exchange("POST", "produce?qos=standard&subject=" + encoded(subject), BodyPublishers.ofString(text));
     }
 
-    /** The content of the subject's snapshot; empty if there is none. */
+    /** Returns the content of the subject's snapshot, or empty if there is none. */
     public Optional<String> snapshot(String subject) {
         JsonObject answer = exchange("GET", "consume?subject=" + encoded(subject), BodyPublishers.noBody());
         return answer.getJsonArray("messages").getValuesAs(JsonObject.class).stream()
@@ -60,7 +63,7 @@ public final class SubjectClient {
                 .findFirst();
     }
 
-    /** A live stream of what a filter selects. */
+    /** Opens a live stream of the subjects that match a filter. */
     public LiveStream stream(String filter) {
         return LiveStream.open(root.resolve("subscribe?subject=" + encoded(filter)), authorization);
     }

@@ -2,17 +2,17 @@ package io.reprise.broker.it.suite;
 
 import java.util.stream.Collectors;
 
-/** The text of a realm's properties files: one line a user, {@code name=…}. */
+/** Edits the text of a realm's properties files, which have one {@code name=…} line per user. */
 final class UserFiles {
 
     private UserFiles() {}
 
-    /** The text with the user's line, in place of an older one. */
+    /** Returns the text with the user's line added or replaced. */
     static String with(String text, String user, String line) {
         return without(text, user) + line + "\n";
     }
 
-    /** The text without the user's line; comments, which name the realm, stay. */
+    /** Returns the text without the user's line. Comments are kept, because one of them names the realm. */
     static String without(String text, String user) {
         return text.lines()
                 .filter(line -> !line.startsWith(user + "="))

@@ -1,4 +1,4 @@
-/** The kit for Arquillian suites, our own and other people's: a server with the broker on it, and words for its queues. */
+/** The Arquillian kit, for this project's suites and those of applications: server setup and test clients. */
 @NullMarked
 package io.reprise.broker.it.suite;
 

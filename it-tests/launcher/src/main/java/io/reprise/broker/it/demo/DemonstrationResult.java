@@ -4,30 +4,30 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a demonstration counted.
+ * The counts of one demonstration run.
  *
- * @param published messages, -1 if publishing didn't end
- * @param all what the queue of all events gave
- * @param strong what the queue of strong earthquakes gave
- * @param inOrder whether each queue gave its messages in the order of publishing
- * @param ofEarlierRuns messages that an interrupted earlier run had left on the queues
+ * @param published the number of messages published, or -1 if publishing did not finish
+ * @param all the number received from the queue of all events
+ * @param strong the number received from the queue of strong earthquakes
+ * @param inOrder whether each queue delivered its messages in publish order
+ * @param ofEarlierRuns the number of messages that an interrupted earlier run left on the queues
  */
 public record DemonstrationResult(int published, int all, int strong, boolean inOrder, int ofEarlierRuns) {
 
     private static final Pattern LINE =
             Pattern.compile("result: published=(-?\\d+) all=(\\d+) strong=(\\d+) inOrder=(\\w+) ofEarlierRuns=(\\d+)");
 
-    /** The week's events, and those of them that are earthquakes of magnitude 5 and more. */
+    /** The number of events in the data set. {@link #STRONG} of them are earthquakes of magnitude 5 or more. */
     public static final int EVENTS = 1_707;
 
     public static final int STRONG = 39;
 
-    /** True for a result's line, not for a message's. */
+    /** Returns whether a line of output holds a result rather than a message. */
     public static boolean isResult(String line) {
         return LINE.matcher(line).matches();
     }
 
-    /** The result in its line. */
+    /** Parses the output of {@link #line}. */
     public static DemonstrationResult parse(String line) {
         Matcher found = LINE.matcher(line);
         if (!found.matches()) {
@@ -41,13 +41,13 @@ public record DemonstrationResult(int published, int all, int strong, boolean in
                 Integer.parseInt(found.group(5)));
     }
 
-    /** This result as a line. */
+    /** Formats this result as one line. */
     public String line() {
         return "result: published=" + published + " all=" + all + " strong=" + strong + " inOrder=" + inOrder
                 + " ofEarlierRuns=" + ofEarlierRuns;
     }
 
-    /** Every event was published, and each queue gave exactly what it attracts, in order. */
+    /** Returns whether every event was published, and each queue delivered exactly its matching events in order. */
     public boolean matches() {
         return published == EVENTS && all == EVENTS && strong == STRONG && inOrder;
     }

@@ -16,8 +16,9 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /demo/run} publishes the week, marked as that of {@code ?run=…}, and answers, while it goes on, a line for each message
- * received; the last line holds the counts, as {@link DemonstrationResult#parse} reads them.
+ * {@code POST /demo/run} publishes the week's events, tagged with the run id in {@code ?run=…}. The response streams
+ * one line for each message received. Its last line holds the counts, in the format of {@link
+ * DemonstrationResult#parse}.
  */
 @WebServlet("/run")
 public class DemonstrationServlet extends HttpServlet {
@@ -54,7 +55,7 @@ public class DemonstrationServlet extends HttpServlet {
         Tally tally = new Tally(run);
         Future<Integer> published = executor.submit(() -> publisher.publish(run));
         while (true) {
-            // When all is there it listens a little longer, for what should not come.
+            // After the last expected message, wait briefly to detect unexpected ones.
             @Nullable Receipt receipt = receipts.next(isComplete(published, tally) ? QUIET_MILLIS : PATIENCE_MILLIS);
             if (receipt == null) {
                 return result(published.isDone() ? published.get() : -1, tally);

@@ -6,13 +6,13 @@ import jakarta.json.JsonReader;
 import java.io.StringReader;
 
 /**
- * One event of the week.
+ * One event in the data set, which covers a week.
  *
- * @param net code of the network that reported it, such as {@code us}
- * @param type such as {@code earthquake} or {@code quarry blast}
- * @param magnitude on the scale its network uses
- * @param place in words
- * @param json the event as it came
+ * @param net the code of the network that reported it, such as {@code us}
+ * @param type the kind of event, such as {@code earthquake} or {@code quarry blast}
+ * @param magnitude the magnitude on the network's scale
+ * @param place a description of the location
+ * @param json the original JSON text
  */
 record Earthquake(String net, String type, double magnitude, String place, String json) {
 
@@ -28,12 +28,15 @@ record Earthquake(String net, String type, double magnitude, String place, Strin
         }
     }
 
-    /** {@code quakes/<net>/<type>/<magnitude class>}. */
+    /** Returns {@code quakes/<net>/<type>/<magnitude class>}. */
     String topic() {
         return "quakes/" + net + "/" + type + "/" + magnitudeClass();
     }
 
-    /** {@code micro} below 2, {@code minor} below 4, {@code light} below 5, {@code strong} from 5 on. */
+    /**
+     * Returns {@code micro} below magnitude 2, {@code minor} below 4, {@code light} below 5, and otherwise {@code
+     * strong}.
+     */
     String magnitudeClass() {
         if (magnitude >= 5) {
             return "strong";

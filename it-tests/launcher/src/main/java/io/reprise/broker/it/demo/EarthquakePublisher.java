@@ -18,7 +18,9 @@ import java.util.Iterator;
 import java.util.Objects;
 import java.util.UUID;
 
-/** Publishes the week, one persistent message an event; each send returns when its message is stored durably. */
+/**
+ * Publishes each of the week's events as a persistent message. Each send returns when its message is stored durably.
+ */
 @Stateless
 public class EarthquakePublisher {
 
@@ -30,10 +32,10 @@ public class EarthquakePublisher {
     private JMSContext context;
 
     /**
-     * Publishes all events in the order of the file, numbered from 1.
+     * Publishes all events in file order, numbered from 1.
      *
-     * @param run marks the messages as those of this run
-     * @return how many that were
+     * @param run the run id with which the messages are tagged
+     * @return the number of events published
      */
     @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
     public int publish(String run) throws IOException, JMSException {
@@ -47,7 +49,7 @@ public class EarthquakePublisher {
         }
     }
 
-    /** Publishes the first event of the week again, with another number. */
+    /** Publishes the first event again, with the given number. */
     @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
     public void publishOne(String run, int number) throws IOException, JMSException {
         try (BufferedReader events = week()) {
@@ -61,7 +63,7 @@ public class EarthquakePublisher {
         message.setStringProperty(RUN, run);
         message.setIntProperty(NUMBER, number);
         for (int attempt = 1; ; attempt++) {
-            // If the broker dies during a send, its outcome is unknown. These properties make a second send harmless.
+            // If the broker fails during a send, the outcome is unknown. These properties let it detect a duplicate.
             message.setStringProperty("JMS_Reprise_PublisherId", publisher);
             message.setLongProperty("JMS_Reprise_PublisherSequence", number);
             try {

@@ -4,7 +4,7 @@ import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.EmptyAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
-/** Packs the late joiner as the web application {@code late.war}. */
+/** Packages {@link LateJoiner} as the web application {@code late.war}. */
 public final class LateArchive {
 
     public static final String NAME = "late.war";

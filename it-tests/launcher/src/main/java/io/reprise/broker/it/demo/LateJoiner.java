@@ -7,8 +7,8 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
 /**
- * Comes when all is over and wants everything from the beginning of the replay log, once: the {@code replayId} is spent when the replay
- * has started, so that deploying it again brings nothing twice.
+ * A bean that is deployed after publishing has finished, and requests a replay of the whole log. Each {@code replayId}
+ * starts only one replay, so redeploying the bean causes no duplicates.
  */
 @MessageDriven(
         activationConfig = {

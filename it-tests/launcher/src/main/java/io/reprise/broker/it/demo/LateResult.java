@@ -4,17 +4,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the late joiner received.
+ * The counts of the messages that {@link LateJoiner} received.
  *
- * @param received messages of this run
- * @param inOrder whether they came in the order of publishing
- * @param ofEarlierRuns messages that the log had kept from earlier runs
+ * @param received the number of messages from this run
+ * @param inOrder whether they arrived in publish order
+ * @param ofEarlierRuns the number of messages that the log had kept from earlier runs
  */
 public record LateResult(int received, boolean inOrder, int ofEarlierRuns) {
 
     private static final Pattern LINE = Pattern.compile("result: received=(\\d+) inOrder=(\\w+) ofEarlierRuns=(\\d+)");
 
-    /** The result in its line. */
+    /** Parses the output of {@link #line}. */
     public static LateResult parse(String line) {
         Matcher found = LINE.matcher(line);
         if (!found.matches()) {
@@ -26,7 +26,7 @@ public record LateResult(int received, boolean inOrder, int ofEarlierRuns) {
                 Integer.parseInt(found.group(3)));
     }
 
-    /** This result as a line. */
+    /** Formats this result as one line. */
     public String line() {
         return "result: received=" + received + " inOrder=" + inOrder + " ofEarlierRuns=" + ofEarlierRuns;
     }

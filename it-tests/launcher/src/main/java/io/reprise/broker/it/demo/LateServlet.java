@@ -10,8 +10,8 @@ import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code GET /late/received?run=…&count=…} answers, while they come, a line for each message of that run that the late joiner
- * receives, until there are so many and no more comes; the last line is a {@link LateResult}.
+ * {@code GET /late/received?run=…&count=…} streams one line for each message of that run that {@link LateJoiner}
+ * receives. It ends when the expected count is reached and no more arrive. The last line is a {@link LateResult}.
  */
 @WebServlet("/received")
 public class LateServlet extends HttpServlet {
@@ -42,7 +42,7 @@ public class LateServlet extends HttpServlet {
             if (tally.take(receipt)) {
                 out.println(receipt.line());
             }
-            // When all is there it listens a little longer, for what should not come.
+            // After the last expected message, wait briefly to detect unexpected ones.
             receipt = receipts.next(tally.of(LateJoiner.QUEUE) >= count ? QUIET_MILLIS : PATIENCE_MILLIS);
         }
     }

@@ -5,19 +5,19 @@ import java.util.Locale;
 /**
  * One committed delivery.
  *
- * @param queue it came from
- * @param run whose message it was
- * @param number of the message in its run, from 1
- * @param topic it was published on
+ * @param queue the queue that delivered the message
+ * @param run the id of the run that published it
+ * @param number its position in the run, from 1
+ * @param topic the topic to which it was published
  * @param event the earthquake
- * @param node whose bean received it; empty on a single server
+ * @param node the node whose bean received it; empty on a single server
  */
 record Receipt(String queue, String run, int number, String topic, Earthquake event, String node) {
     Receipt(String queue, String run, int number, String topic, Earthquake event) {
         this(queue, run, number, topic, event, "");
     }
 
-    /** For people. */
+    /** Formats this receipt for display. */
     String line() {
         return String.format(
                         Locale.ROOT,

@@ -15,7 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What the beans of an application received, in the order in which their transactions were committed. */
+/** Records the messages that an application's beans received, in the order in which their transactions committed. */
 @ApplicationScoped
 public class Receipts {
 
@@ -25,8 +25,8 @@ public class Receipts {
     private TransactionSynchronizationRegistry transactions;
 
     /**
-     * Notes the message when the delivery's transaction commits; one that is rolled back comes again. What somebody else publishes on the
-     * topics of earthquakes is received and not noted.
+     * Records the message when the delivery's transaction commits; after a rollback it is redelivered. Messages that
+     * other publishers send to the same topics are ignored.
      */
     public void noteOnCommit(String queue, Message message) {
         if (isOfARun(message)) {
@@ -52,13 +52,13 @@ public class Receipts {
         });
     }
 
-    /** The next one; null when none comes in time. */
+    /** Returns the next receipt, or null on timeout. */
     @Nullable
     Receipt next(long atMostMillis) throws InterruptedException {
         return committed.poll(atMostMillis, TimeUnit.MILLISECONDS);
     }
 
-    /** Forgets what nobody asked for. */
+    /** Discards unread receipts. */
     void clear() {
         committed.clear();
     }

@@ -3,7 +3,7 @@ package io.reprise.broker.it.demo;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Counts a run's receipts, and looks whether each queue gave them in the order of publishing. One thread. */
+/** Counts a run's receipts, and checks that each queue delivered them in publish order. Not thread-safe. */
 final class Tally {
 
     private final String run;
@@ -16,7 +16,9 @@ final class Tally {
         this.run = run;
     }
 
-    /** Whether it belongs to this run; one of an earlier run is only counted as such. */
+    /**
+     * Counts a receipt, and returns whether it belongs to this run. Receipts from earlier runs are counted separately.
+     */
     boolean take(Receipt receipt) {
         if (!receipt.run().equals(run)) {
             ofEarlierRuns++;

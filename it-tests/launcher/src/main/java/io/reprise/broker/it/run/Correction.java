@@ -9,7 +9,10 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 
-/** A queue whose subscription was misspelt: it is put right when all is over, and an administrator brings what was missed. */
+/**
+ * The demonstration step with a misspelt subscription. After publishing, the subscription is corrected, and a replay
+ * recovers the missed messages.
+ */
 final class Correction {
 
     private static final String QUEUE = "earthquakes-corrected";
@@ -26,7 +29,7 @@ final class Correction {
         this.out = out;
     }
 
-    /** The queue, anew in each run, with its mistake. */
+    /** Recreates the queue with the misspelt subscription. */
     void prepare() {
         if (client.hasQueue(QUEUE)) {
             client.deleteQueue(QUEUE);

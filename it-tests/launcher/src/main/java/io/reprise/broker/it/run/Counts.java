@@ -4,7 +4,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What was counted beside what was expected. One thread. */
+/** Collects the demonstration's actual and expected counts. Not thread-safe. */
 final class Counts {
 
     private final List<Count> counts = new ArrayList<>();
@@ -22,17 +22,17 @@ final class Counts {
         counts.add(new Count(what, counted, expected));
     }
 
-    /** Whether what was counted came in the order of publishing. */
+    /** Records whether a step's messages arrived in publish order. */
     void order(boolean asPublished) {
         inOrder &= asPublished;
     }
 
-    /** What is told besides and is no count of this run. */
+    /** Adds a note to the report. */
     void remark(String text) {
         remarks.add(text);
     }
 
-    /** What went wrong besides counting. */
+    /** Records a failure other than a wrong count. */
     void fail(String text) {
         failed = true;
         remarks.add(text);
@@ -46,7 +46,7 @@ final class Counts {
         remarks.forEach(out::println);
     }
 
-    /** Whether nothing failed and all is as expected, and in order. */
+    /** Returns whether nothing failed, all counts are as expected and all messages were in order. */
     boolean match() {
         return !failed && inOrder && counts.stream().allMatch(count -> count.counted() == count.expected());
     }

@@ -8,8 +8,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows what the broker does: two beans receive the week while it is published, a third one joins late and has all of it replayed, a
- * subscription that was wrong is corrected, and last values are given to a live subscriber.
+ * Runs the demonstration. Two beans receive a week of earthquakes as they are published, and a third joins late and
+ * gets a full replay. Then a misspelt subscription is corrected, and a live subscriber receives last values.
  */
 final class Demonstration {
 
@@ -31,7 +31,7 @@ final class Demonstration {
         this.stocks = new StockTicker(subjects, out);
     }
 
-    /** Runs it once; whether every count matched. */
+    /** Runs all steps, and returns whether every count matched. */
     boolean matches(@Nullable Failover failover) {
         Counts counts = new Counts();
         Step.run("create the replay log", log::switchOn);

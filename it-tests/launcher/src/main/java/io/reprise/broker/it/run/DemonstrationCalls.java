@@ -12,10 +12,10 @@ import java.util.Iterator;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Calls the demonstration's applications, which answer line by line. */
+/** An HTTP client for the demonstration's applications, which stream their responses line by line. */
 final class DemonstrationCalls {
 
-    /** Over HTTP/2, WildFly's read time-out would end an answer that takes more than 90 s. */
+    /** Over HTTP/2, WildFly's read time-out would end a response that takes more than 90 s. */
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -25,7 +25,10 @@ final class DemonstrationCalls {
         this.server = server;
     }
 
-    /** Hands over each line of the answer but the last, soon after it comes; returns the last, empty if there is none. */
+    /**
+     * Passes each response line except the last to the consumer as the response arrives. Returns the last line, or an
+     * empty string if there is none.
+     */
     String call(String method, String path, Consumer<String> line) {
         HttpRequest request = HttpRequest.newBuilder(server.resolve(path))
                 .method(method, BodyPublishers.noBody())

@@ -5,12 +5,12 @@ import java.io.PrintStream;
 import java.util.Map;
 import java.util.Optional;
 
-/** The replay log, which is switched on before anything is published and keeps what it holds from run to run. */
+/** Enables the replay log before anything is published. The log keeps its messages between runs. */
 final class KeptLog {
 
     private static final String NAME = "demonstration";
 
-    /** Some ten runs; then the oldest messages leave it. */
+    /** Enough for about ten runs, after which the oldest messages are trimmed. */
     private static final int QUOTA_MB = 20;
 
     private final RepriseClient client;
@@ -21,7 +21,7 @@ final class KeptLog {
         this.out = out;
     }
 
-    /** Creates it, or switches on the one that is there, for all topics: a VPN has one at most. */
+    /** Creates the log, or enables the VPN's existing one, for all topics. */
     void switchOn() {
         Optional<String> kept = client.replayLog();
         if (kept.isPresent()) {

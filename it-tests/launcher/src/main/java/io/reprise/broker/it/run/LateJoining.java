@@ -9,10 +9,13 @@ import io.reprise.broker.it.suite.RepriseClient;
 import java.io.PrintStream;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A bean that is deployed when all is over: it has everything replayed, in order, and then receives what is published live. */
+/**
+ * The demonstration step that deploys a bean after publishing has finished. The bean gets a full replay in order, and
+ * then a live message.
+ */
 final class LateJoining {
 
-    /** Shown at the beginning; of 1,707 lines the rest says nothing new. */
+    /** The number of lines to print; the rest of the 1,707 add nothing new. */
     private static final int SHOWN = 5;
 
     private final ServerManagement management;
@@ -27,7 +30,10 @@ final class LateJoining {
         this.out = out;
     }
 
-    /** The queue of an earlier run goes, and its spent {@code replayId} with it: the bean joins anew in each run. */
+    /**
+     * Deletes the queue of an earlier run, and with it the used {@code replayId}, so that the bean replays in every
+     * run.
+     */
     void prepare() {
         if (client.hasQueue(LateJoiner.QUEUE)) {
             client.deleteQueue(LateJoiner.QUEUE);

@@ -3,7 +3,7 @@ package io.reprise.broker.it.run;
 import io.reprise.broker.it.demo.DemonstrationResult;
 import java.io.PrintStream;
 
-/** Lets the deployed demonstration publish the week, and shows what its two beans receive while they receive it. */
+/** The demonstration step that publishes the week's events, and prints the messages as the two beans receive them. */
 final class Publishing {
 
     private final DemonstrationCalls calls;

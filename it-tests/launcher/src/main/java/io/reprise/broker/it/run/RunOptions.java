@@ -8,17 +8,18 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * What {@code -Drun.…} asks for.
+ * The launcher's {@code -Drun.…} options.
  *
  * @param data {@code run.data}: the folder kept between runs; default {@code ~/.local/share/reprise}
  * @param httpPort {@code run.http.port}: 0 for a free one; default 8080
- * @param managementPort {@code run.management.port}: of the server; default 0, a free one
+ * @param managementPort {@code run.management.port}: the server's management port; default 0, a free one
  * @param databasePort {@code run.db.port}: default 0, a free one
  * @param heapMb {@code run.heap}: the server's heap in MB; default 512
- * @param exit {@code run.exit}: end after the demonstration; default false
- * @param jvmArgs {@code run.jvm.args}: further options for the server's JVM, separated by spaces; default none
+ * @param exit {@code run.exit}: whether to exit after the demonstration; default false
+ * @param jvmArgs {@code run.jvm.args}: additional options for the server's JVM, separated by spaces; default none
  * @param listenerPorts {@code run.amqp.port} and {@code run.mqtt.port}: the preferred ports; default 5672 and 1883
- * @param nodes {@code run.nodes}: 2 for a cluster with a failover; default 1. A cluster keeps its data in the subfolder {@code cluster}
+ * @param nodes {@code run.nodes}: 2 for a cluster with a failover; default 1. A cluster keeps its data in the subfolder
+ *     {@code cluster}
  */
 record RunOptions(
         Path data,
@@ -31,7 +32,7 @@ record RunOptions(
         Map<Protocol, Integer> listenerPorts,
         int nodes) {
 
-    /** The system properties that open each listener, on a free port if its preferred one is taken. */
+    /** Returns the system properties that open each listener, on a free port if its preferred one is taken. */
     Map<String, String> listenerProperties() {
         Map<String, String> properties = new HashMap<>();
         listenerPorts.forEach((protocol, port) -> {
@@ -41,15 +42,15 @@ record RunOptions(
         return properties;
     }
 
-    /** All options for the server's JVM. */
+    /** Returns all options for the server's JVM. */
     String[] serverOptions() {
         return ("-Xmx" + heapMb + "m " + jvmArgs).strip().split("\\s+", -1);
     }
 
     /**
-     * Reads them.
+     * Parses the options.
      *
-     * @throws IllegalArgumentException with one line that names the option, its value and what is allowed
+     * @throws IllegalArgumentException with a one-line message that gives the option, its value and the allowed values
      */
     static RunOptions of(Properties properties) {
         String home = properties.getProperty("user.home", ".");

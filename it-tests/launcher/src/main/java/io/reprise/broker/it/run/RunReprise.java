@@ -9,7 +9,7 @@ import java.util.logging.Logger;
 /** The main class of {@code mvn -Prun verify}. Its exit status tells whether every count of the demonstration matched. */
 public final class RunReprise {
 
-    /** Held, or the levels set on them would be lost with them. */
+    /** Strong references, because a logger that is garbage-collected loses its level. */
     private static final List<Logger> TALKATIVE =
             List.of(Logger.getLogger("org.jboss"), Logger.getLogger("org.xnio"), Logger.getLogger("org.wildfly"));
 

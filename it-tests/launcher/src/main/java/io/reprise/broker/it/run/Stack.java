@@ -28,8 +28,8 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Database, server, broker and demonstration, started in this order and stopped in the other one. Started by one thread;
- * closed by any.
+ * Starts the database, the server, the broker and the demonstration in that order, and stops them in reverse. One
+ * thread starts it, and any thread may close it.
  */
 final class Stack {
 
@@ -48,7 +48,7 @@ final class Stack {
         this.out = out;
     }
 
-    /** Starts all of it and shows the demonstration; whether its counts matched. */
+    /** Starts everything, runs the demonstration, and returns whether its counts matched. */
     boolean start(RunOptions options) {
         EmbeddedMariaDb startedDatabase = Step.get("start the database", () -> startDatabase(options));
         if (options.nodes() == 1) {
@@ -74,7 +74,7 @@ final class Stack {
         return new Demonstration(startedServer, client, subjects, out).matches(failover);
     }
 
-    /** The addresses, the user, an example. */
+    /** Prints the URLs, the credentials and example commands. */
     void sayWhereToLook() {
         WildFlyServer running = server;
         EmbeddedMariaDb runningDatabase = database;
@@ -110,7 +110,7 @@ final class Stack {
         out.println("Press Ctrl-C to stop.");
     }
 
-    /** Stops the server, then the database; a second call waits for the first and does nothing. */
+    /** Stops the server and then the database. A second call waits for the first and does nothing. */
     synchronized void close() {
         if (closed) {
             return;
@@ -133,13 +133,13 @@ final class Stack {
         }
     }
 
-    /** For the end of the process. */
+    /** Runs an action and then closes the stack. Called by the shutdown hook. */
     void closeAnd(Runnable first) {
         first.run();
         close();
     }
 
-    // Starting holds the lock: who closes meanwhile finds either nothing started or all of it.
+    // Holds the lock, so that a concurrent {@link #close} never sees a partly started database.
     private synchronized EmbeddedMariaDb startDatabase(RunOptions options) {
         requireOpen();
         out.println("Database: starting MariaDB on " + options.data().resolve("database") + " …");

@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Ten years of monthly prices, in the order of the file, which has one symbol after the other.
+ * Ten years of monthly stock prices in file order, which is grouped by symbol.
  *
- * @param earlier all but the newest of each symbol
- * @param newest one of each symbol
+ * @param earlier all prices except the newest of each symbol
+ * @param newest the newest price of each symbol
  */
 record StockPrices(List<Price> earlier, List<Price> newest) {
 

@@ -6,7 +6,10 @@ import io.reprise.broker.it.suite.SubjectClient;
 import java.io.PrintStream;
 import java.util.List;
 
-/** Last values and live updates: who subscribes late gets the last price of each share at once, then each new one. */
+/**
+ * The demonstration step for snapshots. A late subscriber first receives the last price of each share, and then each
+ * update.
+ */
 final class StockTicker {
 
     private static final String FILTER = "/Stocks/>";
@@ -46,7 +49,7 @@ final class StockTicker {
                 prices.newest().size());
     }
 
-    /** Reads so many events; how many of them have that name. */
+    /** Reads {@code count} events, prints those with the given name, and returns their number. */
     private int show(LiveStream stream, String name, int count) throws InterruptedException {
         int named = 0;
         for (int i = 0; i < count; i++) {
