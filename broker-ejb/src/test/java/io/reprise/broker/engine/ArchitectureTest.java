@@ -29,13 +29,16 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.stream.Stream;
 
-/** STYLE 1–3 for the engine and the model: what decides is plain Java, and the directory listing is the architecture. */
+/**
+ * Enforces the package structure of the engine and the model (see ARCHITECTURE.md). The core logic must not depend on
+ * Jakarta APIs.
+ */
 @AnalyzeClasses(
         packages = {"io.reprise.broker.engine", "io.reprise.broker.model"},
         importOptions = {DoNotIncludeTests.class, ArchitectureTest.DoNotIncludeTestJars.class})
 class ArchitectureTest {
 
-    /** The model's tests reach this module packed, where nothing but the jar's name says that they are tests. */
+    /** Excludes the model's tests. They reach this module as a jar, so only the jar's name identifies them as tests. */
     static final class DoNotIncludeTestJars implements ImportOption {
         @Override
         public boolean includes(Location location) {

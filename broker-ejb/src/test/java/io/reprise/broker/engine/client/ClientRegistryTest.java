@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** Which clients are remembered: however many names come, not more than so many. */
+/** Tests that the number of tracked clients is bounded, however many names are used. */
 class ClientRegistryTest {
     private final AtomicLong millis = new AtomicLong();
     private final Clients clients = new Clients(() -> Instant.ofEpochMilli(millis.incrementAndGet()));

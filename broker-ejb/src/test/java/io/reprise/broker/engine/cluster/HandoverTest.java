@@ -55,7 +55,8 @@ class HandoverTest {
                 .mapToObj(node -> inBackground(() -> send(cluster.node(node), running)))
                 .toList();
 
-        // Requested by the owner, the successor and a third node; the election alone would not choose this sequence.
+        // The owner, the successor and a third node each request a handover. The election alone would not choose this
+        // sequence.
         try {
             assertThat(via(0).handOver(VPN, "node2")).isEqualTo(new ClusterSpi.Move(VPN, "node0", "node2"));
             assertThat(via(1).handOver(VPN, "node1")).isEqualTo(new ClusterSpi.Move(VPN, "node2", "node1"));

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Two nodes on a real database, which each reaches through its own switch. */
+/** Tests two nodes on a real database. Each node connects to it through its own {@code TcpSwitch}. */
 @Tag("system")
 class OwnerChangesOnMariaDbTest {
     private static final String VPN = Broker.DEFAULT_VPN;

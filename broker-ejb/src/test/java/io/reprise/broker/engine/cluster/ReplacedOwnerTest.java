@@ -66,7 +66,7 @@ class ReplacedOwnerTest {
         }
     }
 
-    /** Returns a send that the committer has put in its entry. The entry takes no later one. */
+    /** Returns a send that the committer has put in its current entry. No later send joins that entry. */
     private PendingOutcome beginWriting(MessageVpn vpn) {
         Blocker pause = core.offer(new Blocker());
         pause.reached.join();
@@ -92,7 +92,7 @@ class ReplacedOwnerTest {
         assertThat(beingWritten.await()).isInstanceOf(CommitOutcome.Unknown.class);
     }
 
-    /** Holds the committer, in the order of the publishes, and ends an entry that has content. */
+    /** Blocks the committer at this position in the publish queue. It ends the current entry if that is not empty. */
     private static final class Blocker extends Operation {
         final CompletableFuture<Boolean> reached = new CompletableFuture<>();
         final CompletableFuture<Boolean> released = new CompletableFuture<>();

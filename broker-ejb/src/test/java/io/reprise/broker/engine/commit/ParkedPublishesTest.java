@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Publishes that wait for room in the replay log, on a log of 1 MB of which a test says how much is free. */
+/**
+ * Tests publishes that wait for space in the replay log. The log's quota is 1 MB, and each test sets how much of it is
+ * free.
+ */
 class ParkedPublishesTest {
     private static final int QUOTA_BYTES = 1_000_000;
     private static final long WAIT_NANOS = 3_600_000_000_000L;
@@ -76,7 +79,7 @@ class ParkedPublishesTest {
         return operation;
     }
 
-    /** Whatever is tried again, in order. */
+    /** Removes and returns the operations that were queued for a retry, in order. */
     private List<Operation> tried() {
         List<Operation> tried = new ArrayList<>();
         for (Operation next = intake.poll(); next != null; next = intake.poll()) {
@@ -110,7 +113,7 @@ class ParkedPublishesTest {
         assertThat(parked.restNanos(now())).isEqualTo(Long.MAX_VALUE);
     }
 
-    /** Else the committer would look at it again and again, and never rest. */
+    /** Otherwise the committer would spin on the blocked publish instead of waiting. */
     @Test
     void whatWaitsBehindOneThatHasNoRoomIsNoReasonToLookAgain() {
         fill(500_000);
@@ -172,7 +175,7 @@ class ParkedPublishesTest {
         assertThat(counters.overQuota()).isEqualTo(1);
     }
 
-    /** A prepared branch has reserved so much of the log. */
+    /** Reserves the given number of bytes of the log for a prepared branch. */
     private void fill(int bytes) {
         PreparedBranches.reserve(state, bytes);
     }

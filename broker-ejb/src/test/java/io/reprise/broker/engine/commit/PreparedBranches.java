@@ -10,11 +10,11 @@ import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.publish.BranchId;
 import java.util.List;
 
-/** Branches that a state knows of. */
+/** Adds prepared XA branches to a {@code VpnState}. */
 final class PreparedBranches {
     private PreparedBranches() {}
 
-    /** One that will log a message of so many bytes. */
+    /** Prepares a branch that reserves replay log space for one message of the given size. */
     static void reserve(VpnState state, int sizeBytes) {
         MessageSlot slot = TestSlots.published(0, "t", sizeBytes, 4, true, true, 0, 0, List.of(), BodyLocation.NOWHERE);
         BranchId branch = new BranchId(1, new byte[] {(byte) state.lastCommitNo()}, new byte[0]);

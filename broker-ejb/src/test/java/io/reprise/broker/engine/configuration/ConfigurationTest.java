@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 
-/** STYLE 8: what may be set is declared once, and read once with all problems together. */
+/** Tests that the engine's settings are declared once, and validated together when they are read. */
 class ConfigurationTest {
     @Test
     void unsetValuesAreTheDeclaredDefaults() {

@@ -14,7 +14,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What a replay log takes by its settings [spec 2.1]. */
+/** Tests which topics a replay log records, depending on its settings. */
 class LogFilterTest {
     private static final Map<String, Object> ON = Map.of("ingressEnabled", true, "topicFilterEnabled", true);
 
@@ -47,7 +47,7 @@ class LogFilterTest {
         assertThat(takes(log(ON, "!b"), "a")).isFalse();
     }
 
-    /** Also what is sent to a queue, which is taken only by a filter that names such topics. */
+    /** Includes queue topics, which are logged only if a filter names them explicitly. */
     @Test
     void saysWhatAWalkAlongTheFiltersSays() {
         Random random = new Random(1);

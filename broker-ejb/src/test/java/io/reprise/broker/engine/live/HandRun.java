@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executor;
 
-/** Runs what it is given when it is told to, on the thread that tells it. One thread. */
+/** An executor that queues tasks until the test runs them on its own thread. Not thread-safe. */
 final class HandRun implements Executor {
     private final Deque<Runnable> waiting = new ArrayDeque<>();
 
@@ -13,14 +13,14 @@ final class HandRun implements Executor {
         waiting.add(work);
     }
 
-    /** Runs everything, also what comes meanwhile. */
+    /** Runs all queued tasks, including those that are added meanwhile. */
     void runAll() {
         while (!waiting.isEmpty()) {
             waiting.remove().run();
         }
     }
 
-    /** Runs the next, if there is one. */
+    /** Runs the next task, if there is one. */
     void runOne() {
         Runnable next = waiting.poll();
         if (next != null) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Live messages on their way to subscribers: who gets them, within which bounds, and who is told [spec 1.5, 3.2, 3.4]. */
+/** Tests the delivery of live messages: matching, buffer limits, notifications and conflation. */
 class LiveDeliveryTest {
     private static final LiveStart NOTHING = new LiveStart.Nothing();
 
@@ -37,7 +37,7 @@ class LiveDeliveryTest {
         return (LiveEvent.Received) event;
     }
 
-    // ---- modes [spec 1.5] ----
+    // ---- delivery modes ----
 
     @ParameterizedTest
     @CsvSource({"DIRECT,false", "NON_PERSISTENT,true", "PERSISTENT,true"})
@@ -154,7 +154,7 @@ class LiveDeliveryTest {
         assertThat(world.statistics().subjects()).isZero();
     }
 
-    // ---- being told ----
+    // ---- notifications ----
 
     @Test
     void isToldWhenThereIsSomethingAfterThereWasNothing() {
@@ -201,7 +201,7 @@ class LiveDeliveryTest {
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.VPN_DOWN));
     }
 
-    // ---- bounds ----
+    // ---- subscriber buffer limits ----
 
     @Test
     void pastTheBufferTheOldestDirectOnesGoAndTheNextOneSaysSo() {
@@ -264,7 +264,7 @@ class LiveDeliveryTest {
         assertThat(world.heard(subscription)).hasSize(12).endsWith("UPDATE live");
     }
 
-    // ---- the loop's own bounds ----
+    // ---- inbox limits ----
 
     @Test
     void directMessagesThatWaitForTheLoopAreBoundedOldestFirst() {
@@ -361,7 +361,7 @@ class LiveDeliveryTest {
         assertThat(subscription.isEnded()).isTrue();
     }
 
-    // ---- one of many ----
+    // ---- isolation between subscribers ----
 
     @Test
     void aStalledSubscriberAmongAThousandIsNoticedByNobodyElse() {

@@ -26,8 +26,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A live side and a model of it, step by random step. Each message's text is its number in the run. In half of the runs settings change
- * and history is short of room; in the others it is steady, and known exactly.
+ * Applies random steps to the live engine and to a model of it, and compares them. Each message's text is its number in
+ * the run. In half of the runs, the history settings change and history is short of space. In the others they are
+ * constant, so the model knows the history exactly.
  */
 final class LiveModelRun {
     private static final List<String> TOPICS = List.of("a", "b", "c/1", "c/2", "!d");
@@ -49,7 +50,7 @@ final class LiveModelRun {
     private final Map<Integer, Told> byNumber = new HashMap<>();
     private final List<StreamModel> streams = new ArrayList<>();
 
-    /** Those that are gone, and may return. */
+    /** Subscribers that have ended, and may resubscribe. */
     private final List<StreamModel> gone = new ArrayList<>();
 
     private int lastNumber;
@@ -221,7 +222,7 @@ final class LiveModelRun {
                 < world.settings.cacheExpireTime().toMillis();
     }
 
-    /** What is kept of each subject, of steady settings. */
+    /** Returns the expected history of each subject. Valid only with constant settings. */
     private Map<String, List<Told>> history(List<Told> before, int newest) {
         int atMost = Math.min(newest, world.settings.maxCachedMessagesPerSubject());
         Map<String, List<Told>> result = new HashMap<>();
@@ -241,7 +242,7 @@ final class LiveModelRun {
         return newest != null && newest.position().epoch() == told.position().epoch();
     }
 
-    /** True if everything missed is kept, false if not; null if that is not the only thing that counts. */
+    /** Returns true if history must cover every missed message, or null if the model cannot predict the outcome. */
     private @Nullable Boolean mustBeInSync(LiveStart start, List<Told> before) {
         Map<String, List<Told>> kept = history(before, Integer.MAX_VALUE);
         if (wasRestarted || before.isEmpty()) {
@@ -302,7 +303,7 @@ final class LiveModelRun {
         }
     }
 
-    /** Hears everything. */
+    /** Polls and checks all available events. */
     private void drain(StreamModel stream) {
         world.executor.runAll();
         if (!stream.request.conflation().isZero()) {
@@ -330,7 +331,7 @@ final class LiveModelRun {
         }
     }
 
-    // ---- time, settings, duties ----
+    // ---- time, settings and background tasks ----
 
     private void timeGoesOn() {
         world.executor.runAll();
@@ -343,7 +344,7 @@ final class LiveModelRun {
         return expireMillis > 0 && world.clock.millis() - snapshot.millis() >= expireMillis;
     }
 
-    /** What has expired need not come to those who have not read it. */
+    /** Stops expecting expired snapshots at subscribers that have not read them yet. */
     private void expireUnread() {
         snapshots.forEach((topic, told) -> {
             if (isExpired(told)) {

@@ -6,8 +6,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Live subscribers against a model, step by random step: all starts, recoveries, slow ones, conflation, expiry, bounds, settings, restarts
- * [spec 3]. A failure names its seed. More runs: {@code -Dcampaign.live=100000}.
+ * Checks live subscribers against a model with random steps. The steps cover every kind of start, recovery, slow
+ * subscribers, conflation, expiry, limits, changed settings and restarts. A failure reports its seed. For more runs,
+ * use {@code -Dcampaign.live=100000}.
  */
 class LiveModelTest {
     private static final int STEPS = 250;
@@ -20,7 +21,10 @@ class LiveModelTest {
         run(seed, 2_500);
     }
 
-    /** The same seeds in each build, so that one fails for what it changes; others each time in the campaign. */
+    /**
+     * The default seeds are fixed, so that a build fails only because of a code change. A campaign uses new seeds each
+     * time.
+     */
     @Test
     void everyStreamIsWhatTheModelAllowsWithAnySeed() {
         int runs = Integer.getInteger("campaign.live", RUNS);

@@ -15,7 +15,10 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Two hundred subscribers come, leave and return on real threads while others publish: nobody misses a message or gets one twice. */
+/**
+ * Two hundred subscribers subscribe, close and resubscribe on real threads while other threads publish. No guaranteed
+ * message may be missed or duplicated.
+ */
 class LiveRaceTest {
     private static final int SUBSCRIBERS = 200;
     private static final int ENTRIES = 3_000;

@@ -51,7 +51,10 @@ import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A live side with a log that does what the committer would, at once, and nothing that goes by itself. */
+/**
+ * A live engine on a fake log, which commits synchronously in place of the committer. Nothing runs in the background:
+ * the test drives the clock and the executor.
+ */
 final class LiveWorld implements LiveStore {
     final SettableClock clock = new SettableClock();
     final HandRun executor = new HandRun();
@@ -64,7 +67,7 @@ final class LiveWorld implements LiveStore {
     VpnSettings settings = VpnSettings.DEFAULTS;
     LiveSide side;
 
-    /** What the log knows of subjects. */
+    /** The last position of each subject in the log. */
     final Map<String, SubjectPosition> heads = new HashMap<>();
 
     final Map<String, MessageSlot> snapshots = new HashMap<>();
@@ -73,13 +76,13 @@ final class LiveWorld implements LiveStore {
     private final Set<Long> deletedEntries = new HashSet<>();
     private final TreeSet<Long> history = new TreeSet<>();
 
-    /** Whether what is to be stored is refused. */
+    /** Whether writes of direct snapshots are rejected. */
     boolean refusesToStore;
 
-    /** What happens while direct snapshots are made ready. */
+    /** Runs while direct snapshots are being prepared for writing. */
     Runnable whileReadied = () -> {};
 
-    /** What is not stored yet; null if that is done at once. */
+    /** Deferred writes of direct snapshots, or null if writes complete immediately. */
     @Nullable
     List<Runnable> heldStores;
 
@@ -121,12 +124,12 @@ final class LiveWorld implements LiveStore {
                 .build();
     }
 
-    /** Publishes guaranteed; its id. */
+    /** Publishes a guaranteed message and returns its id. */
     long publish(String topic, String text, boolean retained) {
         return publish(List.of(message(topic, text, retained, DeliveryMode.PERSISTENT)));
     }
 
-    /** Publishes in one entry; the last id. */
+    /** Publishes the messages in one entry and returns the last id. */
     long publish(List<Message> messages) {
         commit(messages, false, List.of(), true);
         return state.lastMsgId();
@@ -136,7 +139,9 @@ final class LiveWorld implements LiveStore {
         side.publish(message(topic, text, retained, DeliveryMode.DIRECT));
     }
 
-    /** @param positions of direct ones; empty for guaranteed ones */
+    /**
+     * @param positions the positions of direct messages; empty for guaranteed messages
+     */
     private void commit(List<Message> messages, boolean direct, List<SubjectPosition> positions, boolean isBodyTold) {
         List<MessageSlot> directory = new ArrayList<>();
         List<Effect> effects = new ArrayList<>();
@@ -214,7 +219,7 @@ final class LiveWorld implements LiveStore {
         side.committed(head, isBodyTold ? body : new byte[0]);
     }
 
-    /** The log expires or purges a snapshot. */
+    /** Removes a snapshot from the log, as expiry or a purge does. */
     void removeSnapshot(String topic, Removal reason) {
         MessageSlot slot = snapshots.remove(topic);
         if (slot != null) {
@@ -222,7 +227,7 @@ final class LiveWorld implements LiveStore {
         }
     }
 
-    /** Deletes all entries that nobody needs: neither history nor snapshots. */
+    /** Deletes all entries that neither history nor a snapshot needs. */
     void reclaim() {
         long kept = Math.min(side.keptFromMsgId(), oldestInHistory());
         Set<Long> needed = new HashSet<>();
@@ -239,7 +244,7 @@ final class LiveWorld implements LiveStore {
         store.deleteEntries(List.copyOf(dead));
     }
 
-    /** Another life of the broker on the same log. */
+    /** Simulates a broker restart on the same log. */
     void restart() {
         history.clear();
         long kept = clock.millis() - settings.cacheExpireTime().toMillis();
@@ -290,7 +295,7 @@ final class LiveWorld implements LiveStore {
                 request.filters(), request.start(), request.conflation(), messages, bytes, request.clientName());
     }
 
-    /** Everything that can be polled now. */
+    /** Returns all events that can be polled now. */
     List<LiveEvent> events(LiveSubscription subscription) {
         executor.runAll();
         List<LiveEvent> events = new ArrayList<>();
@@ -302,7 +307,7 @@ final class LiveWorld implements LiveStore {
         return events;
     }
 
-    /** The same in words: {@code SNAPSHOT 141}, {@code SYNC}, {@code BEGUN}. */
+    /** Returns all available events as text, such as {@code SNAPSHOT 141}, {@code SYNC} or {@code BEGUN}. */
     List<String> heard(LiveSubscription subscription) {
         return events(subscription).stream().map(LiveWorld::words).toList();
     }
@@ -328,7 +333,7 @@ final class LiveWorld implements LiveStore {
                 .orElse(null);
     }
 
-    /** When everything that waits is done. */
+    /** Runs all pending tasks and then returns the statistics. */
     LiveStatistics statistics() {
         executor.runAll();
         return side.statistics();
@@ -339,7 +344,7 @@ final class LiveWorld implements LiveStore {
         return history.isEmpty() ? Long.MAX_VALUE : history.first();
     }
 
-    // ---- the log, as the live side asks it ----
+    // ---- LiveStore implementation ----
 
     @Override
     public Ready ready(List<DirectSnapshot> direct) {
@@ -374,7 +379,7 @@ final class LiveWorld implements LiveStore {
         return new CommitOutcome.Stored(0, newest.size());
     }
 
-    /** Is stored, and told, when what is held is done. */
+    /** Defers the write and its notification until {@link #runDeferredWrites}. */
     private PendingOutcome later(List<DirectSnapshot> direct) {
         List<Consumer<CommitOutcome>> listeners = new ArrayList<>();
         requireNonNull(heldStores).add(() -> {
@@ -394,7 +399,7 @@ final class LiveWorld implements LiveStore {
         };
     }
 
-    /** Does what is held. */
+    /** Completes the deferred writes. */
     void releaseStores() {
         List<Runnable> held = heldStores == null ? List.of() : heldStores;
         heldStores = null;

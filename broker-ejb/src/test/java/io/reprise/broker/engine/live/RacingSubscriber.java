@@ -14,8 +14,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A subscriber that comes, leaves and returns while others publish, and checks what it hears: no guaranteed message is missing or comes
- * twice, nothing goes backwards. Works when it is told, one thread at a time.
+ * A subscriber that subscribes, closes and resubscribes while other threads publish. It checks that no guaranteed
+ * message is missing or duplicated, and that no message is out of order. It runs when signalled, on one thread at a
+ * time.
  */
 final class RacingSubscriber {
     private final LiveSide side;
@@ -24,10 +25,10 @@ final class RacingSubscriber {
     private final SerialWork woken;
     private final Consumer<Throwable> failures;
 
-    /** Of each subject the newest guaranteed one that it had, or knows to have been there. */
+    /** The position of each subject's newest guaranteed message that was received, or that a snapshot reported. */
     private final Map<String, SubjectPosition> places = new HashMap<>();
 
-    /** Of each subject the newest direct one. */
+    /** The number of each subject's newest direct message. */
     private final Map<String, Integer> directs = new HashMap<>();
 
     private volatile Map<String, Long> heard = Map.of();
@@ -48,7 +49,7 @@ final class RacingSubscriber {
         woken.signal();
     }
 
-    /** The newest number heard of each subject; any thread. */
+    /** Returns the newest sequence number seen on each subject. Thread-safe. */
     Map<String, Long> heard() {
         return heard;
     }
@@ -56,7 +57,7 @@ final class RacingSubscriber {
     private void work() {
         try {
             while (hear()) {
-                // until there is nothing to hear
+                // Polls until no event is available.
             }
             Map<String, Long> now = new HashMap<>();
             places.forEach((subject, place) -> now.put(subject, place.seq()));

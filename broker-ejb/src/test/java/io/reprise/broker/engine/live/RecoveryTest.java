@@ -22,7 +22,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a returning subscriber gets: everything it missed, or the word that it doesn't; and history [spec 3.2]. */
+/**
+ * Tests recovery and history. A returning subscriber receives every missed message, or a status that says some are
+ * unavailable.
+ */
 class RecoveryTest {
     private final LiveWorld world = new LiveWorld();
 
@@ -109,12 +112,12 @@ class RecoveryTest {
                             BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_PARAMETER));
         }
         assertThat(after(new SubjectPosition(1, 1))).isNotEmpty();
-        // A misplaced wildcard is a literal [spec 1.3].
+        // A misplaced wildcard is a literal character.
         assertThat(world.heard(world.subscribe(new AfterPosition(SubjectPosition.NONE), "a>/*b")))
                 .containsExactly("RESYNC", "BEGUN");
     }
 
-    // ---- time and bounds ----
+    // ---- expiry and limits ----
 
     @ParameterizedTest
     @CsvSource({"179999,true", "180000,false", "180001,false"})
@@ -309,7 +312,10 @@ class RecoveryTest {
         assertThat(after(onA(0))).containsExactly("RECOVERED 3", "SYNC", "BEGUN");
     }
 
-    /** It was written when nobody wanted it: who returned from before it would for ever be told to come again. */
+    /**
+     * A message is stored without content if nothing needed it at the time. If it were in history, a subscriber
+     * recovering from before it would be told to reconnect forever.
+     */
     @Test
     void whatHasNoContentIsNotKept() {
         publishOnA(1, 2);

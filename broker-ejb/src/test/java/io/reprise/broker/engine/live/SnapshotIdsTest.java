@@ -11,7 +11,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
 class SnapshotIdsTest {
-    /** Ids lie close together, as they do in a log, or a power of two apart, where hashing is hard. */
+    /** The ids are consecutive, as in a log, or a power of two apart, which provokes hash collisions. */
     @Property(tries = 300)
     void holdsWhatAMapHolds(
             @ForAll @Size(max = 300) List<@IntRange(min = -60, max = 60) Integer> steps,

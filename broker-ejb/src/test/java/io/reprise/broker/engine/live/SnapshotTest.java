@@ -17,13 +17,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The newest retained message of each subject [spec 3.1]. */
+/** Tests snapshots, the newest retained message of each subject (see docs/snapshots.md). */
 class SnapshotTest {
     private static final String IBM = "/Stocks/NYSE/IBM";
 
     private final LiveWorld world = new LiveWorld();
 
-    /** The table of spec 3.1, line by line: before each, everything above it is published. */
+    /** Each case publishes the first few messages of one fixed series, and then checks the snapshot. */
     @ParameterizedTest
     @CsvSource({"1,", "2,", "3,141", "4,141", "5,142"})
     void theNewestRetainedMessageIsTheSnapshot(int published, String snapshot) {
@@ -293,7 +293,7 @@ class SnapshotTest {
         assertThat(world.snapshot(IBM)).isEqualTo("3");
     }
 
-    /** Its content is no longer needed in memory once it is on disk; that of the newer one is. */
+    /** The stored snapshot's content may leave memory, but the newer snapshot's content must stay. */
     @Test
     void oneThatIsOnDiskAtLastDoesNotStandForTheNewerOne() {
         world.set(VpnAttributes.MAX_SNAPSHOTS, 0L);
@@ -343,7 +343,9 @@ class SnapshotTest {
         assertThat(world.snapshot(IBM)).isEqualTo("guaranteed");
     }
 
-    /** Its content is read when it is polled; the newer one is on its way. */
+    /**
+     * Content is read only when the subscriber polls. Skipping is safe because the newer message follows as an update.
+     */
     @Test
     void oneThatIsReplacedAndReclaimedBeforeItIsReadIsSkipped() {
         world.set(VpnAttributes.MAX_SNAPSHOTS, 0L);

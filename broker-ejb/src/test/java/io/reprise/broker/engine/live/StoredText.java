@@ -4,7 +4,7 @@ import io.reprise.broker.model.message.MessageCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
-/** The number that a stored message of a model run has for its text. */
+/** The number that a model run wrote as the text of a stored message. */
 record StoredText(int number) {
     static StoredText of(LiveWorld world, long msgId) {
         byte[] content = Objects.requireNonNull(world.reader.read(msgId)).content();

@@ -18,23 +18,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one subscriber may hear, and what it has heard: first what it asked for, then every later message of its subjects, guaranteed ones
- * without exception, direct ones unless it was told of their loss, nothing twice, nothing older [spec 3.1, 3.2].
+ * Checks the events of one subscriber against the model. The subscriber must first receive the initial messages that it
+ * requested, and then every later message of its subjects, in order and without duplicates. Guaranteed messages must
+ * all arrive. Direct messages may be dropped only if the loss is reported.
  */
 final class StreamModel {
     final LiveRequest request;
     final LiveSubscription subscription;
 
-    /** Every message of its subjects since it came, in order. */
+    /** All matching messages that were published since it subscribed, in order. */
     private final List<Told> later = new ArrayList<>();
 
-    /** What was there as it came: guaranteed messages of its subjects, and snapshots. */
+    /** The matching guaranteed messages that existed when it subscribed. */
     private final List<Told> before;
 
     private final Map<String, Told> snapshots;
     private final long lastMsgIdBefore;
 
-    /** Whether everything that the start asks for is surely there; empty if nobody can say. */
+    /** Whether recovery must be complete, or null if the model cannot predict it. */
     private final @Nullable Boolean mustBeInSync;
 
     private final Map<String, List<Told>> mustBeHistory;
@@ -46,21 +47,21 @@ final class StreamModel {
     private int next;
     private long skipped;
 
-    /** Guaranteed messages heard since there were none to be heard. */
+    /** The number of guaranteed messages received since the buffer was last empty. */
     private int waited;
 
     private long waitedBytes;
     private long discarded;
     private final Map<String, Integer> lastOfSubject = new HashMap<>();
 
-    /** Through which id it is complete; -1 if it doesn't know. */
+    /** The message id through which the stream is complete, or -1 if unknown. */
     long covers = -1;
 
-    /** The newest place of its one subject; null if it doesn't know. */
+    /** The latest position of its single subject, or null if unknown. */
     @Nullable
     SubjectPosition position;
 
-    /** Whether entries were deleted since it came. */
+    /** Whether log entries were deleted since it subscribed. */
     boolean maybeUnreadable;
 
     StreamModel(
@@ -90,7 +91,7 @@ final class StreamModel {
         later.add(told);
     }
 
-    /** The snapshot that was there as it came is another now, or none: it need not be read any more. */
+    /** Stops expecting the subject's initial snapshot, because it was replaced or removed. */
     void snapshotChanged(String topic) {
         unreadSnapshots.remove(topic);
     }
@@ -153,7 +154,9 @@ final class StreamModel {
                 .isTrue();
     }
 
-    /** What a recovery has to bring; a number that nobody published if it can't be complete. */
+    /**
+     * Returns the numbers of the messages that recovery must send. The list contains -1 if recovery cannot be complete.
+     */
     private List<Integer> missed() {
         if (request.start() instanceof LiveStart.AfterMessage after) {
             return before.stream()
@@ -162,7 +165,8 @@ final class StreamModel {
                     .toList();
         }
         SubjectPosition from = ((LiveStart.AfterPosition) request.start()).position();
-        // Everything after it is to be of its epoch: what came after a new one began is missed too.
+        // All later messages must be in the position's epoch. Messages of a newer epoch were missed too, and cannot be
+        // recovered.
         long fromMsgId = before.stream()
                 .filter(told -> told.position().equals(from))
                 .mapToLong(Told::msgId)
@@ -189,7 +193,7 @@ final class StreamModel {
                 .isEqualTo(expected.stream().map(Told::number).toList()));
     }
 
-    /** The newest of the subject, as many as it may be, with none missing. */
+    /** Checks that history is the subject's newest messages, without gaps and within the requested count. */
     private void checkHistory(String topic, List<Integer> numbers) {
         List<Integer> all = before.stream()
                 .filter(told -> told.topic().equals(topic))
@@ -240,18 +244,18 @@ final class StreamModel {
         }
     }
 
-    /** The guaranteed message that found no room. */
+    /** Returns the guaranteed message that did not fit in the buffer. */
     private Told refused() {
         return later.stream().skip(next).filter(Told::guaranteed).findFirst().orElseThrow();
     }
 
-    /** Nothing could be polled. */
+    /** Records that a poll returned no event. */
     void heardNothing() {
         waited = subscription.isEnded() ? waited : 0;
         waitedBytes = subscription.isEnded() ? waitedBytes : 0;
     }
 
-    /** Nothing more can be polled now. */
+    /** Checks that nothing is missing after all available events were polled. */
     void drained() {
         if (subscription.isEnded()) {
             String reason = subscription.endReason();

@@ -3,12 +3,12 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.model.live.SubjectPosition;
 
 /**
- * A message of a model run.
+ * A message that a model run published.
  *
- * @param number rises with each, in the order of publication; its text
- * @param msgId 0 of a direct one
- * @param position its own, or for a direct one that of the newest guaranteed one before it
- * @param millis when it was published
+ * @param number its number in publish order, which is also its text
+ * @param msgId 0 for a direct message
+ * @param position its position; for a direct message, that of the last guaranteed message before it
+ * @param millis the time of publishing
  */
 record Told(int number, String topic, boolean guaranteed, long msgId, SubjectPosition position, long millis) {
     int sizeBytes() {

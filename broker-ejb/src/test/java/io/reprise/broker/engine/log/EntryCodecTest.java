@@ -16,7 +16,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
-/** The stored form of an entry's head [LOG.md L11, L12]. */
+/** Tests the stored format of an entry's head [LOG.md L11, L12]. */
 class EntryCodecTest {
     private static final int CHECKSUM_BYTES = 4;
 
@@ -67,7 +67,7 @@ class EntryCodecTest {
         }
     }
 
-    /** As a faulty broker might write it: the checksum is right. */
+    /** Simulates a faulty writer: the content is corrupt, but its checksum is valid. */
     @Property(tries = 60)
     void whatDoesNotFollowTheFormatIsMalformedEvenIfItsChecksumIsRight(@ForAll("heads") EntryHead head) {
         byte[] content = contentOf(EntryCodec.encode(head));

@@ -32,7 +32,7 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/** Arbitrary heads of entries. */
+/** Generators of arbitrary entry heads, for property tests. */
 final class Heads {
     private Heads() {}
 
@@ -111,7 +111,7 @@ final class Heads {
                         new Alias(root, dead, home, name, death, dead ? failure.orElse(null) : null));
     }
 
-    /** Ids rise; everything else is as it comes. */
+    /** Generates slots with ascending ids and otherwise arbitrary values. */
     static Arbitrary<List<MessageSlot>> slots() {
         Arbitrary<MessageSlot> slot = Combinators.combine(
                         Arbitraries.longs().between(0, 1L << 40),

@@ -8,7 +8,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Test;
 
-/** Lane numbers are stored [LOG.md L14]. */
+/** Tests the encoding of lane numbers, which are part of the stored format [LOG.md L14]. */
 class LanesTest {
     @Property
     void aLaneKeepsItsPriorityAndAtMostHalvesTheTimeToLive(
@@ -23,7 +23,7 @@ class LanesTest {
         assertThat(lane >>> 10).as("the bits kept for the lane's role").isZero();
     }
 
-    /** The least time to live of a message in the lane, by the documented form: bits 4–9 are 1 + log2 of the seconds. */
+    /** Returns the shortest time to live in the lane. As documented, bits 4–9 hold 1 + log2 of the seconds. */
     private static long leastTimeToLiveMillis(int lane) {
         int bucket = lane >> 4 & 0x3F;
         return bucket <= 1 ? 0 : 1000L << bucket - 1;

@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Bytes that lie in databases: whatever becomes of the format, they must be read for ever. Nobody changes the file. */
+/**
+ * Compares an entry head with its golden file. Existing databases contain these bytes, so every future version must
+ * read them. Never change the file.
+ */
 class StoredFormat1Test {
     @Test
     void readsTheHeadThatFormat1Wrote() throws IOException {

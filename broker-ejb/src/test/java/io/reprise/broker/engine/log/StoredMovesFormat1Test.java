@@ -21,8 +21,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /**
- * The same as {@link StoredFormat1Test} for what came later in format 1: moved messages, marks, horizons and delays. Nobody changes
- * the file.
+ * Like {@link StoredFormat1Test}, for later additions to format 1: moved messages, delivery marks, horizons and delays.
+ * Never change the golden file.
  */
 class StoredMovesFormat1Test {
     @Test

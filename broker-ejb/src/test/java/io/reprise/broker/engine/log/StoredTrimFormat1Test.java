@@ -7,9 +7,12 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The same as {@link StoredFormat1Test} for what the replay log brought. Nobody changes these bytes. */
+/** Like {@link StoredFormat1Test}, for the replay log's trim effect. Never change these bytes. */
 class StoredTrimFormat1Test {
-    /** Format, last id and time, what was ever logged, no message; one effect: tag 13, id 900,000, 1,000 messages, 70,000 bytes. */
+    /**
+     * The format, last id, time, replay log totals and no messages. Then one effect: tag 13, id 900,000, 1,000 messages
+     * and 70,000 bytes.
+     */
     private static final String GOLDEN =
             "01" + "c1843d" + "80d095ffbc31" + "b90a" + "c0f906" + "00" + "01" + "0d" + "a0f736" + "e807" + "f0a204";
 

@@ -7,7 +7,7 @@ import java.util.List;
 public final class TestSlots {
     private TestSlots() {}
 
-    /** A guaranteed message as it was published to a queue, which may go to a dead message queue. */
+    /** Returns the slot of a guaranteed, DMQ-eligible message that has not been moved. */
     public static MessageSlot published(
             long msgId,
             String topic,

@@ -40,7 +40,7 @@ class EndpointIdsTest {
         assertSame(ids, model);
     }
 
-    /** Long enough that arrays are cut up, halved, emptied and joined again. */
+    /** Uses enough ids for the internal arrays to be split, emptied and merged again. */
     @Property(tries = 20)
     void behavesLikeASortedSetWhenItHoldsMany(@ForAll long seed) {
         Random random = new Random(seed);
@@ -64,7 +64,7 @@ class EndpointIdsTest {
         assertThat(ids).isSameAs(EndpointIds.none());
     }
 
-    /** Adds a positive id, removes the id of a negative one. */
+    /** Adds {@code change} if it is positive, and removes {@code -change} if it is negative. */
     private static EndpointIds apply(EndpointIds ids, TreeSet<Long> model, long change) {
         if (change < 0) {
             model.remove(-change);

@@ -9,7 +9,10 @@ import java.util.BitSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Beside every topic of up to three levels over a small alphabet, held against each filter over it. */
+/**
+ * Checks the relations between filters against brute force, with every topic of up to three levels over a small
+ * alphabet.
+ */
 class FilterRelationTest {
     private static final List<String> TOPIC_LEVELS =
             List.of("", "a", "ab", "abc", "b", "$a", "$ab", "#P2P", "#P2Pa", "#", "x");
@@ -56,7 +59,10 @@ class FilterRelationTest {
         return bits;
     }
 
-    /** Never more permissive than the topics are; and right wherever the alphabet has the topics that tell. */
+    /**
+     * Checks that {@code covers} has no false positives, and that the overlap test has no false negatives and is
+     * symmetric.
+     */
     private static void check(TopicFilter one, BitSet ofOne, TopicFilter other, BitSet ofOther) {
         BitSet left = (BitSet) ofOther.clone();
         left.andNot(ofOne);

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** One thread changes subscriptions without pause while others match. */
+/** One thread changes subscriptions continuously while other threads match topics. */
 class RoutingUnderChangeTest {
     private static final int READERS = 3;
     private static final int ROUNDS = 20_000;
@@ -51,7 +51,10 @@ class RoutingUnderChangeTest {
         finish(readers);
     }
 
-    /** Filters are gone through in the order of their text: a space comes before the exclamation mark, a letter after it. */
+    /**
+     * Filters are processed in text order. A space sorts before the exclamation mark and a letter after it, so both
+     * orders are covered.
+     */
     @Test
     void endpointComesAndGoesWithAllItsSubscriptions() throws Exception {
         TopicName early = TopicName.of(" site/7");
@@ -71,7 +74,10 @@ class RoutingUnderChangeTest {
         finish(readers);
     }
 
-    /** The next endpoint subscribes before the last one leaves: one of them or two neighbours match, whatever kind of filter they use. */
+    /**
+     * The next endpoint subscribes before the previous one unsubscribes. One endpoint or two neighbours must therefore
+     * match, with every kind of filter.
+     */
     @Test
     void subscriptionHandedRoundIsSeenAtOneEndpointOrAtTwoNeighbours() throws Exception {
         List<TopicFilter> filters = Stream.of(

@@ -94,7 +94,10 @@ class TextMapTest {
         }
     }
 
-    /** Eight keys of one hash: any three of two blocks of two characters each that have one hash. */
+    /**
+     * Returns eight keys with the same hash: every sequence of three blocks, chosen from two colliding two-character
+     * blocks.
+     */
     private static List<String> collidingKeys() {
         List<String> blocks = blocksOfOneHash();
         List<String> keys = new ArrayList<>();
@@ -107,7 +110,10 @@ class TextMapTest {
         return keys;
     }
 
-    /** Some multiple of the multiplier, below 65,536 times it, lies within 65,535 of a multiple of 2^32 (Dirichlet). */
+    /**
+     * Finds two colliding blocks. By Dirichlet's theorem, k times the multiplier is within 65,535 of a multiple of 2^32
+     * for some k below 65,536.
+     */
     private static List<String> blocksOfOneHash() {
         int multiplier = LevelHash.of("\u0001\0", 0, 2);
         for (int times = 1; times <= 0xFFFF; times++) {

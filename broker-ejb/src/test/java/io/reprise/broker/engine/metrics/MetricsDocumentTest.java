@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The page of metrics is what is written when somebody scrapes. */
+/** Checks that docs/metrics.md lists exactly the metrics that a scrape returns. */
 class MetricsDocumentTest {
     private static final VpnStatistics NOTHING = new VpnStatistics(
             "ACTIVE", 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The replay log as it is read: in order in both directions, whatever lies between, is damaged, or leaves it meanwhile. */
+/**
+ * Tests that the replay log is read in order in both directions, despite unlogged messages, corrupt entries and
+ * concurrent trimming.
+ */
 class LogReaderTest {
     private static final long ALL = Long.MAX_VALUE;
     private static final int SIZE_BYTES = 100;
@@ -33,7 +36,7 @@ class LogReaderTest {
         state.apply(store.openingCommitNo(), EntryCodec.decode(EntryCodec.openingHead(1)), 0);
     }
 
-    /** Commits messages that are logged or not; the entry's number. */
+    /** Commits one message for each flag, logged if the flag is true, and returns the commit number. */
     private long commit(boolean... areLogged) {
         List<MessageSlot> slots = new ArrayList<>();
         for (boolean isLogged : areLogged) {
@@ -159,7 +162,7 @@ class LogReaderTest {
         assertThat(walkDown(ALL)).hasSize(6_000).startsWith(6_000L, 5_999L).endsWith(2L, 1L);
     }
 
-    /** [LOG.md L11] */
+    /** See LOG.md L11. */
     @Test
     void aDamagedHeadLosesItsOwnMessagesOnly() {
         commit(true, true);

@@ -22,7 +22,10 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The answer about a one-phase commit is true, and stays true. The limit on publisher ids does not affect it. */
+/**
+ * Tests that a query for the outcome of a one-phase commit gets a correct and final answer. The limit on publisher ids
+ * does not affect it.
+ */
 class L25TicketTest {
     private static final CommitTicket TICKET = new CommitTicket(-7, 100);
 

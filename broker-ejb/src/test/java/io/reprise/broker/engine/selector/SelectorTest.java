@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The conditions of Jakarta Messaging 3.1 §3.8, each beside what it is by the standard's text. */
+/** Checks selector expressions against the results that Jakarta Messaging 3.1 §3.8 requires. */
 class SelectorTest {
     private static final Message MESSAGE = Message.to(TopicName.of("t"))
             .deliveryMode(DeliveryMode.PERSISTENT)
@@ -252,7 +252,10 @@ class SelectorTest {
         });
     }
 
-    /** Found: four wildcards over 200 characters took the library half a minute, which on the committer would be everybody's. */
+    /**
+     * LIKE must not backtrack exponentially. Selectors run on the committer thread, so a slow one would stall the whole
+     * VPN.
+     */
     @Test
     @Timeout(10)
     void manyWildcardsOverALongTextAreNoTrap() {

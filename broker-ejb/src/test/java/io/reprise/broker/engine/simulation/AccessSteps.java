@@ -7,7 +7,7 @@ import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import java.util.Map;
 
-/** Changes the rights of {@link World#USER}. */
+/** Steps that change the permissions of {@link World#USER}. */
 final class AccessSteps {
     private static final ObjectName PROFILE = ObjectName.of(ObjectKind.ACL_PROFILE, World.USER);
 

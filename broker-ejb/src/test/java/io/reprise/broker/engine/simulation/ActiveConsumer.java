@@ -2,7 +2,10 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.delivery.Delivery;
 
-/** Only an active flow receives, within its selector and its limit of unacknowledged messages. A flow that loses its right is ended. */
+/**
+ * Checks that only an active flow receives messages, within its selector and its limit of unacknowledged messages. A
+ * flow that loses its permission must be ended.
+ */
 final class ActiveConsumer implements Invariant {
     @Override
     public void checkDelivery(World world, Client client, Copy copy, Delivery delivery) {

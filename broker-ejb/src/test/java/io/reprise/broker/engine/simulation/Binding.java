@@ -19,7 +19,7 @@ final class Binding {
     boolean open = true;
     int sessionsOpened;
 
-    /** The step in which the broker ended it. */
+    /** The step in which the broker ended the flow, or -1. */
     int endedStep = -1;
 
     Binding(ConsumerSteps.Bind request, EndpointLedger endpoint, MessageVpn vpn, Flow flow) {

@@ -11,7 +11,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** One consumer session. Its callbacks run on the simulation's thread, and it settles only when a step tells it to. */
+/**
+ * One consumer session. Its callbacks run on the simulation's thread, and it settles deliveries only when a step
+ * requests that.
+ */
 abstract class Client {
     /** The SPI paths that the protocols use. */
     enum Kind {
@@ -29,7 +32,7 @@ abstract class Client {
     final Binding binding;
     final List<Held> held = new ArrayList<>();
 
-    /** How many more messages it wants. */
+    /** The number of further messages that the client has requested. */
     int credit;
 
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -60,7 +63,7 @@ abstract class Client {
         credit = 0;
     }
 
-    /** Whether the broker owes it the next message that it may receive. */
+    /** Whether the broker must deliver the next eligible message to this client. */
     boolean isWaiting() {
         return credit > 0;
     }
@@ -105,14 +108,14 @@ abstract class Client {
         return taken;
     }
 
-    /** Returns the deliveries that a step settles together: up to so many of the oldest. */
+    /** Returns up to {@code count} of the oldest deliveries, which a step settles together. */
     List<Held> oldest(int count) {
         return List.copyOf(held.subList(0, Math.min(count, held.size())));
     }
 
     abstract PendingOutcome settle(Delivery delivery, Outcome outcome);
 
-    /** Returns what a work unit acknowledges for the delivery; null if nothing. */
+    /** Returns the delivery that a work unit must acknowledge for this one, or null if there is none. */
     @Nullable
     Delivery enlist(Delivery delivery) {
         return delivery;
@@ -121,7 +124,7 @@ abstract class Client {
     /** Closes the session in an orderly way. */
     abstract void close();
 
-    /** Records what an orderly close means for an unsettled delivery. */
+    /** Records the effect of an orderly close on an unsettled delivery. */
     void closedWith(Held unsettled) {
         unsettled.failed();
     }

@@ -12,8 +12,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Compares the broker's listing of each endpoint with the ledger: nothing is lost, and nothing is stored twice or without a confirmed
- * send. It records what the broker may do by itself, which is dead-lettering and advancing a replay.
+ * Compares the broker's listing of each endpoint with the ledger: nothing is lost, and nothing is stored twice or
+ * without a confirmed send. It also updates the ledger with the changes that the broker may make by itself:
+ * dead-lettering and replay progress.
  */
 final class Conservation {
     private static final int PAGE = 1_000;
@@ -125,7 +126,7 @@ final class Conservation {
                         .equals(copy.firstOrigin);
     }
 
-    /** Returns the message that was delivered, which no other consumer may have. */
+    /** Returns the copy that was delivered, and checks that no other consumer has it. */
     static Copy identify(Client client, Delivery delivery) {
         EndpointLedger endpoint = client.binding.endpoint;
         boolean replayed = delivery.replay() > 0;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** What consumers do. A consumer is addressed by its slot. */
+/** Steps that consumers perform. A consumer is addressed by its slot. */
 final class ConsumerSteps {
     private ConsumerSteps() {}
 
@@ -142,7 +142,7 @@ final class ConsumerSteps {
         }
     }
 
-    /** Browses an endpoint, which shows only what it owes and changes nothing. */
+    /** Browses an endpoint. The browser must see only messages that the ledger expects, and must change nothing. */
     record BrowseAll(String name, Selection selection, int node) implements Step {
         static BrowseAll draw(Dice dice) {
             return new BrowseAll(dice.anyEndpoint(), dice.pick(Selection.values()), dice.node());

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A message on one endpoint. Where the guarantees leave the broker a choice, the ledger keeps a range. */
+/** The ledger's record of a message on one endpoint. Where the guarantees allow several outcomes, it keeps a range. */
 final class Copy {
     /** The order of delivery within one priority. */
     static final Comparator<Copy> POSITION =
@@ -25,20 +25,20 @@ final class Copy {
     /** The endpoint of its first dead-lettering, which the broker lists; empty before that. */
     String firstOrigin = "";
 
-    /** 0 for a moved message until the broker lists it. */
+    /** The message id. For a moved message, it is 0 until the broker lists the message. */
     long msgId;
 
     boolean replayed;
     boolean present = true;
 
-    /** How the broker last listed it; null if it has not yet. */
+    /** The broker's last listing of the message, or null if it has not been listed yet. */
     @Nullable
     MessageView view;
 
     /** The step in which it last became available. */
     int sinceStep;
 
-    /** 0 if it does not expire. */
+    /** The expiry time, or 0 if the message does not expire. */
     long expiresMillis;
 
     /** It must not be delivered before this time. */
@@ -57,7 +57,7 @@ final class Copy {
     /** The step in which a consumer last rejected it. */
     int rejectedStep = -1;
 
-    /** The step in which the broker had to dead-letter it. */
+    /** The step in which the broker became obliged to dead-letter the message. */
     int condemnedStep = -1;
 
     /** Whether a replay voided a delivery of it. The broker may count that attempt only in memory. */
@@ -82,7 +82,7 @@ final class Copy {
         return copy;
     }
 
-    /** Its time to live starts when the broker adds it to the endpoint. */
+    /** Creates a replayed copy, whose time to live starts when the broker adds it to the endpoint. */
     static Copy replayed(EndpointLedger endpoint, Sent sent) {
         Copy copy = new Copy(endpoint, sent);
         copy.msgId = sent.msgId();
@@ -151,7 +151,9 @@ final class Copy {
         return holder != null || !preparedBy.isEmpty();
     }
 
-    /** The open sessions whose delivery of it has not ended, because it is unsettled or only prepared. */
+    /**
+     * Returns the open sessions whose delivery of the message has not ended, because it is unsettled or only prepared.
+     */
     Stream<Client> runningWith() {
         return Stream.concat(Stream.ofNullable(holder).map(held -> held.client), preparedBy.stream())
                 .filter(client -> client.binding.clients.contains(client));
@@ -170,7 +172,7 @@ final class Copy {
                         || isListedAs(MessageState.HELD));
     }
 
-    /** Whether nothing in its own state keeps it from being delivered. */
+    /** Whether the message's own state allows it to be delivered. */
     boolean isAvailable() {
         return !isTaken() && !mayDie() && now() >= dueMillis;
     }

@@ -2,7 +2,10 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.delivery.Delivery;
 
-/** Exactly the presented deliveries count, the counts survive faults, and the delivery limit holds. */
+/**
+ * Checks that exactly the presented deliveries count, that the counts survive faults, and that the delivery limit is
+ * enforced.
+ */
 final class DeliveryCounts implements Invariant {
     @Override
     public void checkDelivery(World world, Client client, Copy copy, Delivery delivery) {

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.delivery.Delivery;
 
-/** No message is delivered before its delivery time, during its back-off, or after its expiry. */
+/** Checks that no message is delivered before its delivery time, during its back-off, or after its expiry. */
 final class DeliveryTimes implements Invariant {
     @Override
     public void checkDelivery(World world, Client client, Copy copy, Delivery delivery) {

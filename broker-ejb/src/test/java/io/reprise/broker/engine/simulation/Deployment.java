@@ -5,7 +5,7 @@ import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;
 
-/** The servers of a run. Nodes are numbered from 0; a single server answers to every number. */
+/** The servers of a run. Nodes are numbered from 0; with a single server, every number refers to it. */
 interface Deployment extends AutoCloseable {
     enum Fault {
         /** The node ends without storing anything more, and is started again. */
@@ -36,7 +36,7 @@ interface Deployment extends AutoCloseable {
     /** Injects the fault, repairs it, and returns when all nodes serve the VPN again. */
     void inject(Fault fault, int node);
 
-    /** Waits until the packets that are under way have been received. */
+    /** Waits until the packets in transit have been received. */
     default void awaitNetwork() {}
 
     @Override

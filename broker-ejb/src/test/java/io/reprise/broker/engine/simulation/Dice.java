@@ -7,8 +7,8 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
- * The random choices of one trace. Each trace uses a random subset of the features, because a run that uses all of them at once rarely
- * builds up the state in which two of them meet.
+ * The random choices of one trace. Each trace uses a random subset of the features, because a run that uses all of them
+ * at once rarely builds up the state in which two of them interact.
  */
 final class Dice {
     static final int CONSUMER_SLOTS = 4;

@@ -2,7 +2,10 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.engine.store.DiskBound;
 
-/** Once the broker has been idle for 30 s, its rows hold at most twice the bytes that are still needed, plus a constant. */
+/**
+ * Checks that after 30 s of idleness the broker's rows hold at most twice the bytes that are still needed, plus a
+ * constant.
+ */
 final class DiskUsage implements Invariant {
     @Override
     public void checkIdle(World world) {

@@ -15,19 +15,22 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The settings, messages and consumers of one endpoint, as the steps have made them. */
+/** The expected settings, messages and consumers of one endpoint. */
 final class EndpointLedger {
     final Ledger ledger;
     final String name;
     final Set<TopicFilter> filters;
 
-    /** What the endpoint owes. During a replay, that includes what the broker has not added yet. */
+    /**
+     * The messages that the endpoint must still deliver. During a replay, this includes those that the broker has not
+     * added yet.
+     */
     final List<Copy> copies = new ArrayList<>();
 
     /** The copies of a replay that has just failed by itself. They may have been delivered before that. */
     final List<Copy> withdrawn = new ArrayList<>();
 
-    /** In the order of binding. A closed one may still have deliveries. */
+    /** The flows, in the order of binding. A closed flow may still have deliveries. */
     final List<Binding> bindings = new ArrayList<>();
 
     EndpointSettings settings;
@@ -35,7 +38,7 @@ final class EndpointLedger {
     /** The lowest delivery limit so far. An attempt that began as the last one still runs alone after the limit is raised. */
     int lowestLimit = Integer.MAX_VALUE;
 
-    /** Whether a fault or a failed batch may have left doubted messages. */
+    /** Whether a fault or a failed batch may have left messages that the broker suspects of causing it. */
     boolean hasDoubts;
 
     /** Null unless a replay is running. */
@@ -94,7 +97,9 @@ final class EndpointLedger {
         deadMessageQueue().ifPresent(queue -> queue.copies.add(copy.deadLetteredTo(queue)));
     }
 
-    /** A replayed copy takes its original with it, so that a cancellation does not restore it. */
+    /**
+     * Removes a copy. Removing a replayed copy also removes its original, so that a cancellation does not restore it.
+     */
     void remove(Copy copy) {
         if (replay != null && copy.replayed && copy.present) {
             replay.setAside.stream()

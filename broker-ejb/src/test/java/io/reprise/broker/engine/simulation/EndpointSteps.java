@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** What administrators do with endpoints and their messages. */
+/** Steps that administrators perform on endpoints and their messages. */
 final class EndpointSteps {
     private static final String PRIORITY = "respectMsgPriorityEnabled";
 
@@ -118,7 +118,7 @@ final class EndpointSteps {
         }
     }
 
-    /** Deletes or dead-letters the selected messages that no consumer has. */
+    /** Deletes or dead-letters the selected messages that are not in flight. */
     record MessageAction(String name, Selection selection, boolean deadLetter) implements Step {
         static MessageAction draw(Dice dice) {
             return new MessageAction(dice.anyEndpoint(), dice.pick(Selection.values()), dice.percent(70));
@@ -151,7 +151,7 @@ final class EndpointSteps {
         return queue.settings.ingressEnabled() && queue.settings.maxSpoolBytes() > 100_000_000;
     }
 
-    /** Returns one dead message to the endpoint that it came from. */
+    /** Returns one dead-lettered message to the endpoint that it came from. */
     record Retry(String name, int index) implements Step {
         static Retry draw(Dice dice) {
             return new Retry(dice.deadMessageQueue(), dice.below(10));

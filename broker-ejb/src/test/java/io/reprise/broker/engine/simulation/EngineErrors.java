@@ -6,7 +6,10 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
-/** The engine logs no programming error, such as a failed assertion on one of its threads. Its other log lines are dropped during a run. */
+/**
+ * Checks that the engine logs no programming error, such as a failed assertion on one of its threads. Other log lines
+ * are dropped during a run.
+ */
 final class EngineErrors extends Handler implements Invariant, AutoCloseable {
     private final Logger engine = Logger.getLogger("io.reprise.broker");
     private final Queue<LogRecord> errors = new ConcurrentLinkedQueue<>();

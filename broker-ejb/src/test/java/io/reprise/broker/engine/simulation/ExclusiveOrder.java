@@ -2,7 +2,10 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.delivery.Delivery;
 
-/** An exclusive endpoint serves one flow at a time, and a flow with one session gets the messages in order. */
+/**
+ * Checks that an exclusive endpoint serves one flow at a time, and that a flow with one session gets the messages in
+ * order.
+ */
 final class ExclusiveOrder implements Invariant {
     @Override
     public void checkDelivery(World world, Client client, Copy copy, Delivery delivery) {

@@ -3,7 +3,10 @@ package io.reprise.broker.engine.simulation;
 import java.util.List;
 import java.util.Map;
 
-/** Ends every trace: lifts all obstacles and consumes everything, so that a message that is stuck for good is noticed. */
+/**
+ * The last step of every trace. It removes all restrictions and consumes every message, to detect messages that are
+ * permanently stuck.
+ */
 final class FinalDrain implements Step {
     private static final int MAX_ROUNDS = 300;
     private static final Map<String, ?> OPEN =

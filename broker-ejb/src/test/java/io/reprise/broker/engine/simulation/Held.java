@@ -3,7 +3,9 @@ package io.reprise.broker.engine.simulation;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.RedeliveryPolicy;
 
-/** A delivery that a client has not settled. Its methods record in the ledger what each ending means for the message. */
+/**
+ * A delivery that a client has not settled. Each method records the effect of one outcome on the message in the ledger.
+ */
 final class Held {
     /** See {@link RemoteReceiver}. */
     private static final long RELEASE_DELAY_MILLIS = 1_000;
@@ -15,7 +17,7 @@ final class Held {
     /** Whether it is in a batch of two or more, whose failure does not count. */
     boolean batched;
 
-    /** Whether it was doubted and sent alone. */
+    /** Whether the message was sent alone, because the broker suspects it of causing an earlier failure. */
     boolean probe;
 
     private boolean prepared;
@@ -29,7 +31,7 @@ final class Held {
         this.delivery = delivery;
     }
 
-    /** Whether a replay or another acknowledgement has taken its message away. */
+    /** Whether a replay or another acknowledgement has voided this delivery. */
     boolean isVoid() {
         return copy.holder != this;
     }
@@ -51,7 +53,7 @@ final class Held {
         }
     }
 
-    /** The prepared acknowledgement was rolled back. */
+    /** Records that the prepared acknowledgement was rolled back. */
     void rolledBack() {
         if (ignored) {
             return;
@@ -80,7 +82,7 @@ final class Held {
         }
     }
 
-    /** It returns unchanged and at once. */
+    /** Records that the message is available again at once, with its count unchanged. */
     void returned() {
         end();
     }
@@ -107,13 +109,13 @@ final class Held {
         failed();
     }
 
-    /** The consumer was lost, and the attempt may or may not count. */
+    /** Records that the consumer was lost. The attempt may or may not count. */
     void perhapsFailed() {
         end();
         mayCount();
     }
 
-    /** The server stopped. The attempt counts, but no back-off is promised. */
+    /** Records that the server stopped. The attempt counts, but no back-off is promised. */
     void interrupted() {
         if (!isVoid()) {
             count();

@@ -35,7 +35,7 @@ record Inject(Deployment.Fault fault, int node) implements Step {
                 .until(() -> ended.stream()
                         .allMatch(client -> !client.binding.open
                                 || client.binding.flow.end().isPresent()));
-        // A fenced node stands by again only after a delay, which the simulated clock does not time.
+        // A fenced node returns to standby only after a delay, which uses real time instead of the simulated clock.
         world.threads.runRetries();
         world.awaitEngine();
 
@@ -46,14 +46,14 @@ record Inject(Deployment.Fault fault, int node) implements Step {
         recoveries.forEach(recovery -> recovery.apply(world));
     }
 
-    /** A handover would wait for them. */
+    /** Settles the open deliveries, because a handover would wait for them. */
     private static void finishDeliveries(World world, List<Client> clients) {
         clients.forEach(Client::revokeCredit);
         world.awaitEngine();
         clients.forEach(client -> ConsumerSteps.settle(client, List.copyOf(client.held), Outcome.RELEASE));
     }
 
-    /** Over a link, and in a batch, an attempt may be missed. */
+    /** An attempt may go uncounted if it was delivered over a link or in a batch. */
     private static void recordLoss(World world, Held held) {
         Client client = held.client;
         if (client.isRemote()) {

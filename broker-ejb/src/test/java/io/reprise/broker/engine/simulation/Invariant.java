@@ -4,7 +4,10 @@ import io.reprise.broker.model.delivery.Delivery;
 
 /** A rule that the broker must keep. It throws a {@link Violation} if it is broken. Each run has its own instance. */
 interface Invariant {
-    /** Reads what the broker has to offer outside endpoints, whenever it is idle. */
+    /**
+     * Reads the broker's output other than endpoint deliveries, such as live events. Called whenever the broker is
+     * idle.
+     */
     default void observe(World world) {}
 
     /** Checks a delivery before the ledger records it. */

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What the broker has promised so far: the messages that each endpoint owes, and the content of the replay log. */
+/**
+ * The expected state of the broker: the messages that each endpoint must deliver, and the content of the replay log.
+ */
 final class Ledger {
     static final String DEAD = "dead";
     static final String PARK = "park";
@@ -23,7 +25,7 @@ final class Ledger {
     boolean mayPublish = true;
     boolean maySubscribe = true;
 
-    /** By name, so that an endpoint precedes its dead message queue. */
+    /** Sorted by name, so that an endpoint precedes its dead message queue. */
     private final Map<String, EndpointLedger> endpoints = new TreeMap<>();
 
     private final InstantSource clock;

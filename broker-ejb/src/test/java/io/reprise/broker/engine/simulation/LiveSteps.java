@@ -6,7 +6,7 @@ import io.reprise.broker.model.management.VpnSettings;
 import java.util.Map;
 import java.util.Optional;
 
-/** What live subscribers do. */
+/** Steps that live subscribers perform. */
 final class LiveSteps {
     private static final int SLOTS = 2;
 

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A live subscriber gets its snapshots or missed messages, and then every later message once and in order, unless the broker reports that
- * it cannot recover. It gets nothing before its delivery time or after its expiry.
+ * Checks that a live subscriber gets its snapshots or missed messages, and then every later message once and in order,
+ * unless the broker reports that it cannot recover. No message may arrive before its delivery time or after its expiry.
  */
 final class LiveStreams implements Invariant {
     @Override
@@ -24,7 +24,7 @@ final class LiveStreams implements Invariant {
         }
     }
 
-    /** Returns whether more may follow once the engine is idle. */
+    /** Reads and checks the available events. Returns whether more may follow once the engine is idle. */
     private static boolean read(World world, Subscriber subscriber) {
         boolean any = false;
         for (LiveEvent event = subscriber.subscription.poll(); event != null; event = subscriber.subscription.poll()) {
@@ -44,7 +44,10 @@ final class LiveStreams implements Invariant {
         return world.subscribers.containsValue(subscriber);
     }
 
-    /** Subscribers do not read during a rest, which exceeds the 15 s that they have for a large message. Recovery is still checked. */
+    /**
+     * Subscribers do not read during an idle step, which exceeds the 15 s in which they must read a large message.
+     * Recovery is still checked.
+     */
     private static boolean mayMissDelayed(Ledger ledger, Subscriber subscriber) {
         return ledger.restedStep == ledger.step()
                 && ledger.confirmed.stream()

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.simulation;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.vpn.Broker;
 
-/** The broker lists each message in the state that the steps have left it in, and knows exactly the prepared branches. */
+/** Checks that the broker lists each message in the expected state, and lists exactly the prepared branches. */
 final class MessageStates implements Invariant {
     @Override
     public void checkIdle(World world) {

@@ -2,7 +2,10 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.delivery.Delivery;
 
-/** A partitioned queue gives the messages of a key to one session at a time, in order. A key waits for its failed message. */
+/**
+ * Checks that a partitioned queue delivers the messages of a key to one session at a time, in order. A failed message
+ * blocks later messages with its key.
+ */
 final class PartitionOrder implements Invariant {
     @Override
     public void checkDelivery(World world, Client client, Copy copy, Delivery delivery) {

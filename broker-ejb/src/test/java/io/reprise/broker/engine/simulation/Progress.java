@@ -4,7 +4,7 @@ import io.reprise.broker.engine.commit.PartitionKey;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
 
-/** A message that a waiting consumer may receive does arrive. */
+/** Checks that a waiting consumer receives every message for which it is eligible. */
 final class Progress implements Invariant {
     @Override
     public void checkIdle(World world) {
@@ -30,7 +30,7 @@ final class Progress implements Invariant {
         }
     }
 
-    /** Whether the client waits, and nothing about it or the other consumers allows the broker to let it wait. */
+    /** Whether the client is waiting, and neither its own state nor the other consumers justify the wait. */
     private static boolean isServed(Client client) {
         Binding binding = client.binding;
         EndpointLedger endpoint = binding.endpoint;
@@ -50,7 +50,7 @@ final class Progress implements Invariant {
                 && endpoint.copies.stream().anyMatch(copy -> copy.maxAttempts + 1 >= endpoint.lowestLimit);
     }
 
-    /** Names the cause, so that the search reports each. */
+    /** Names the cause of a stall, so that the search reports each cause separately. */
     private static String stall(Client client) {
         if (client.binding.endpoint.copies.stream().allMatch(copy -> copy.awaitsReplay() || copy.holder != null)) {
             return "replay stalled within the window";
@@ -58,7 +58,7 @@ final class Progress implements Invariant {
         return client.binding.request.selection() == Selection.ALL ? "replay stalled" : "replay stalled by a selector";
     }
 
-    /** The broker chooses which flow has a partition, so it owes a message only if every flow is waiting. */
+    /** The broker chooses which flow has a partition, so it must deliver a message only if every flow is waiting. */
     private static boolean partitionMayWait(Copy copy) {
         EndpointLedger queue = copy.endpoint;
         return queue.activeBindings().stream()

@@ -41,7 +41,7 @@ abstract class ReceiverClient extends Client implements DeliveryHandler {
 
     @Override
     public void onEnd(FlowEnd end) {
-        // Conservation reads the reason from the flow.
+        // {@link Conservation} reads the reason from the flow.
     }
 
     @Override

@@ -28,7 +28,10 @@ final class RemoteClient extends ReceiverClient {
         return true;
     }
 
-    /** A probe, or a message that waits to become one, pauses the connection while anything is open. */
+    /**
+     * A probe is a suspect message that is sent alone. An open or pending probe pauses the connection while any
+     * delivery is unsettled.
+     */
     @Override
     boolean isWaiting() {
         return credit > 0 && (held.isEmpty() || !binding.endpoint.hasDoubts);
@@ -52,7 +55,7 @@ final class RemoteClient extends ReceiverClient {
         return receiver.enlist(delivery.token());
     }
 
-    /** Loses the connection. Only an open probe that already had a strike counts. */
+    /** Drops the connection. The attempt counts only for an unsettled probe that already had a strike. */
     void lose() {
         connection.lost();
         binding.endpoint.hasDoubts = true;

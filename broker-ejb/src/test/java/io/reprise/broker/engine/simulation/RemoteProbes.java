@@ -2,7 +2,10 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.delivery.Delivery;
 
-/** A doubted message is sent to a remote consumer alone, unless the connection's pause has timed out. */
+/**
+ * Checks that a message suspected of causing a lost connection is sent to a remote consumer alone, unless the
+ * connection's pause has timed out.
+ */
 final class RemoteProbes implements Invariant {
     private static final long SHORTEST_PAUSE_MILLIS = 1_000;
 

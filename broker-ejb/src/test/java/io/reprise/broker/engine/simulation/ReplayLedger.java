@@ -3,7 +3,10 @@ package io.reprise.broker.engine.simulation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A running replay. Its copies count as owed from the start, whenever the broker adds them to the endpoint. */
+/**
+ * The expected state of a running replay. The ledger expects its copies from the start, regardless of when the broker
+ * adds them to the endpoint.
+ */
 final class ReplayLedger {
     final List<Copy> setAside;
     final int ratePerSecond;

@@ -3,7 +3,10 @@ package io.reprise.broker.engine.simulation;
 import io.reprise.broker.model.replay.ReplayLogStatus;
 import java.util.List;
 
-/** The replay log holds exactly the logged messages, stays within its quota, and is trimmed by the broker only when it is nearly full. */
+/**
+ * Checks that the replay log holds exactly the logged messages, stays within its quota, and is trimmed by the broker
+ * only when it is nearly full.
+ */
 final class ReplayLogContent {
     private ReplayLogContent() {}
 

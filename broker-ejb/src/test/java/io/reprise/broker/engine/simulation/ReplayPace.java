@@ -8,9 +8,12 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** A replay keeps its rate, also after its consumers have paused. A replay without a rate completes when its last copy has left. */
+/**
+ * Checks that a replay keeps to its rate, even after its consumers have paused. A replay without a rate must complete
+ * when its last copy has left.
+ */
 final class ReplayPace implements Invariant {
-    /** So many copies, or a second's worth if that is more, may arrive at once after a pause. */
+    /** After a pause, this many copies may arrive at once, or one second's worth if that is more. */
     private static final int BURST_MESSAGES = 4;
 
     /** A selector that skips copies lets them accumulate for other consumers. */

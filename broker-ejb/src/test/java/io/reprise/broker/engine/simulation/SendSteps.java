@@ -92,7 +92,10 @@ final class SendSteps {
         }
     }
 
-    /** Commits acknowledgements and a send that must be rejected. {@link Conservation} notices if any part is stored. */
+    /**
+     * Commits acknowledgements together with a send that must be rejected. {@link Conservation} detects any part that
+     * is stored.
+     */
     static void commitInVain(World world, Client client, List<Held> held, String rule) {
         CommitOutcome outcome = client.binding.vpn.commit(new Transaction(world, List.of(Send.plain(0)), held).unit);
         Violation.check(outcome instanceof CommitOutcome.Rejected, rule, "%s got %s", client, outcome);

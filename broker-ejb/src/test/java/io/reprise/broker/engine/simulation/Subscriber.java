@@ -9,7 +9,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A live subscriber, and what it has received. It reads whenever the broker is idle, unless it is paused. */
+/**
+ * A live subscriber and the messages that it has received. It reads whenever the broker is idle, unless it is paused.
+ */
 final class Subscriber {
     final LiveSteps.Subscribe request;
 
@@ -18,10 +20,10 @@ final class Subscriber {
 
     final Set<String> snapshotSubjects = new HashSet<>();
 
-    /** It is owed the messages after this one. */
+    /** The subscriber must receive the messages after this id. */
     long afterMsgId;
 
-    /** It is owed the delayed messages that become due after this time. */
+    /** The subscriber must receive the delayed messages that become due after this time. */
     long afterMillis;
 
     /** The last message confirmed before the current subscription began. */
@@ -29,7 +31,7 @@ final class Subscriber {
 
     long subscribedMillis;
 
-    /** The position from which it would recover; negative until the broker has named one. */
+    /** The position from which it would recover; negative until the broker has reported one. */
     long covers = -1;
 
     boolean paused;
@@ -62,7 +64,7 @@ final class Subscriber {
                 world.connect(request.node(), request.restricted()).live().subscribe(live, () -> {});
     }
 
-    /** It is not owed what was published before the current subscription. */
+    /** Stops expecting the messages that were published before the current subscription. */
     void skipToSubscription() {
         afterMsgId = subscribedAfterMsgId;
         afterMillis = subscribedMillis;

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.simulation;
 
 import java.time.Duration;
 
-/** The passing of time. */
+/** Steps that advance the clock. */
 final class TimeSteps {
     private TimeSteps() {}
 
@@ -21,7 +21,7 @@ final class TimeSteps {
         }
     }
 
-    /** Leaves the broker alone for the time in which it must reclaim space. */
+    /** Leaves the broker idle for the time in which it must reclaim space. */
     record Rest() implements Step {
         @Override
         public void apply(World world) {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A work unit, and what storing it means for the ledger. Its messages are routed when it is created. */
+/** A work unit and its effect on the ledger. Its messages are routed when it is created. */
 final class Transaction {
     final WorkUnit unit = new WorkUnit();
 

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.simulation;
 
 import org.jspecify.annotations.Nullable;
 
-/** The broker broke a rule. The shrinker keeps only traces that break the same rule. */
+/** Reports that the broker broke a rule. The shrinker keeps only traces that break the same rule. */
 final class Violation extends AssertionError {
     private static final long serialVersionUID = 1;
 

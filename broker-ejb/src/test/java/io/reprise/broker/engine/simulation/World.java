@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The broker under test, its clients, and the ledger of what it owes them. Only the simulation's thread uses it. */
+/** The broker under test, its clients, and the ledger of its expected state. Used only by the simulation's thread. */
 final class World implements AutoCloseable {
     static final String USER = "client";
     static final String REPLAY_LOG = "log";
@@ -63,7 +63,7 @@ final class World implements AutoCloseable {
         return restricted ? broker.vpn(Broker.DEFAULT_VPN, IDENTITY) : broker.vpn(Broker.DEFAULT_VPN);
     }
 
-    /** Returns an upper bound on the room that prepared transactions have reserved in the replay log. */
+    /** Returns an upper bound on the space that prepared transactions have reserved in the replay log. */
     long preparedBytes() {
         return branches.values().stream().mapToLong(Transaction::sizeBytes).sum();
     }

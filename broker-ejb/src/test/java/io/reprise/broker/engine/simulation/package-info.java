@@ -1,6 +1,7 @@
 /**
- * A seeded simulation of the whole broker on the real engine; see docs/campaigns.md. A {@code Trace} is a list of {@code Step}s. Each
- * step acts on the {@code World} and records in the {@code Ledger} what the broker has promised. When the engine is idle again, the
- * {@code Invariant}s compare the broker with the ledger.
+ * A seeded simulation of the whole broker on the real engine; see docs/campaigns.md.
+ *
+ * <p>A {@code Trace} is a list of {@code Step}s. Each step acts on the {@code World} and records the expected result in
+ * the {@code Ledger}. When the engine is idle again, the {@code Invariant}s compare the broker with the ledger.
  */
 package io.reprise.broker.engine.simulation;

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** What a batch holds, and where it says a recovery begins [LOG.md L15]. */
+/** Tests the rows of a checkpoint batch, and the {@code tail_from} at which recovery starts [LOG.md L15]. */
 class CheckpointingTest {
     private static final long QUEUE = 1;
 

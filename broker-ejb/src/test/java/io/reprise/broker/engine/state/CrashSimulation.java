@@ -26,9 +26,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One VPN's life over several owners, all from one seed: entries are committed and folded; checkpoints are copied, written, lost or
- * written with a lost answer; dead entries are deleted and others compacted; and at any moment between two of these steps the owner
- * crashes. What a recovery makes of the rows must always be what the oracle says [LOG.md L15, L16].
+ * Simulates one VPN across several owners, from one seed. Random steps commit and apply entries, delete unreferenced
+ * entries and compact others. They also copy and write checkpoints, whose write or confirmation may be lost. The owner
+ * can crash between any two steps. The recovered state must always match the reference model [LOG.md L15, L16].
  */
 final class CrashSimulation {
     private static final int EVENTS_SHOWN = 40;
@@ -55,7 +55,7 @@ final class CrashSimulation {
         this.generator = new EntryGenerator(random, profile, model);
     }
 
-    /** Runs it; fails with the seed and what happened last. */
+    /** Runs the simulation. A failure reports the seed and the most recent events. */
     static void run(long seed, int steps) {
         new CrashSimulation(seed).run(steps);
     }
@@ -138,7 +138,7 @@ final class CrashSimulation {
         return commitNo;
     }
 
-    /** Many entries that bring nothing, so that blocks of the entry index fill and die. */
+    /** Commits many empty entries, so that blocks of the entry index fill up and become reclaimable. */
     private void idle() {
         EntryHead nothing = EntryCodec.decode(EntryCodec.emptyHead());
         for (int left = random.nextInt(700); left > 0; left--) {
@@ -285,7 +285,10 @@ final class CrashSimulation {
         probe();
     }
 
-    /** Whatever lies on an endpoint, moved how often ever, or in the replay log, has its slot and its body in the log. */
+    /**
+     * Checks that the log still has the slot of every message on an endpoint or in the replay log, and of the original
+     * of every moved message.
+     */
     private void assertBodiesInTheLog() {
         Set<Long> there = new HashSet<>();
         for (LogEntry entry : store.log()) {
@@ -300,7 +303,7 @@ final class CrashSimulation {
         assertThat(needed).as("messages missing from the log").isEmpty();
     }
 
-    /** What another owner would recover at this moment. */
+    /** Checks the state that another owner would recover at this moment. */
     private void probe() {
         StateAssertions.assertRecovered(model, Recovery.recover(store).state());
     }

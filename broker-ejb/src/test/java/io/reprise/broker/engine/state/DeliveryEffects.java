@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** Makes what deliveries may put into an entry: counts, marks, delays, horizons, for what is there and now and then for what isn't. */
+/**
+ * Generates random delivery effects: counts, marks, delays and horizons. Some refer to messages or endpoints that do
+ * not exist.
+ */
 final class DeliveryEffects {
     private final Random random;
     private final NaiveVpn vpn;

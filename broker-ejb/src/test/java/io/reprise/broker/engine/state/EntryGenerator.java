@@ -32,23 +32,23 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Makes random entries that a committer could have decided on, from the oracle's state. */
+/** Generates random entries that are valid for the current state of the reference model. */
 final class EntryGenerator {
-    /** Who may send with a sequence. */
+    /** The ids of the publishers that send with sequence numbers. */
     static final List<String> PUBLISHERS = List.of("p0", "p1", "p2");
 
-    /** How random entries look. */
+    /** The size and mix of the generated entries. */
     record Profile(
             String name, int maxMessages, long maxIdGap, int endpoints, int lanes, double removing, double logging) {
         /** Few messages, ids close together. */
         static final Profile SMALL = new Profile("small", 4, 3, 4, 3, 0.6, 0.4);
-        /** Ids so far apart that a chunk cannot hold two of them, or just two. */
+        /** Ids are so far apart that a chunk holds at most two of them. */
         static final Profile FAR_APART = new Profile("far apart", 4, 3L << 30, 2, 2, 0.6, 0.4);
-        /** So many messages on so few lanes that chunks fill. */
+        /** Many messages on few lanes, so that chunks fill up. */
         static final Profile DENSE = new Profile("dense", 120, 5_000, 2, 1, 0.4, 0.2);
-        /** Mostly acknowledgements: blocks of entries without a message. */
+        /** Mostly acknowledgements, which produces blocks of entries without messages. */
         static final Profile IDLE = new Profile("idle", 1, 1, 2, 1, 0.9, 0);
-        /** Mostly into the replay log, and out of it again. */
+        /** Most messages enter the replay log, and are later trimmed. */
         static final Profile LOGGED = new Profile("logged", 6, 3, 3, 2, 0.6, 0.7);
 
         static Profile any(Random random) {
@@ -70,7 +70,7 @@ final class EntryGenerator {
     private final DeliveryEffects deliveries;
     private final ReplayEffects replays;
     private long branchesMade;
-    /** Copies that this entry removes or puts in doubt already, and those that branches hold. */
+    /** The copies that this entry already removes or puts in doubt, and those that prepared branches hold. */
     private final Set<List<Long>> taken = new HashSet<>();
 
     private List<MessageSlot> messages = List.of();
@@ -157,7 +157,7 @@ final class EntryGenerator {
                 new BodyLocation(upload, 0, 10, 0));
     }
 
-    /** Messages die, or are retried: out of one endpoint, into another under a new id, moved ones again and again. */
+    /** Dead-letters or retries messages. Each moves to another endpoint under a new id, and may move again later. */
     private void move(long firstId, long time) {
         for (long from : List.copyOf(vpn.endpoints.keySet())) {
             vpn.endpoint(from).copies.forEach((msgId, copy) -> {
@@ -195,12 +195,12 @@ final class EntryGenerator {
         return LANES[random.nextInt(profile.lanes())];
     }
 
-    /** One that was deleted, if the first there was is. */
+    /** Returns endpoint 1 if it has been deleted, and otherwise any existing endpoint. */
     private long anyGoneEndpoint() {
         return vpn.endpoints.containsKey(1L) ? anyEndpoint() : 1;
     }
 
-    /** On some endpoints, one of them gone already now and then. */
+    /** Returns placements on random endpoints, occasionally including a deleted one. */
     private List<Placement> placements() {
         List<Placement> placements = new ArrayList<>();
         for (long endpoint : vpn.endpoints.keySet()) {
@@ -236,7 +236,7 @@ final class EntryGenerator {
         }
     }
 
-    /** An effect for each backlog, some of which may have gone. */
+    /** Adds one removal effect for each backlog generation, some of which may no longer exist. */
     private void remove(long endpoint, TreeMap<Long, NaiveVpn.Copy> copies) {
         TreeMap<Integer, TreeMap<Long, Integer>> byGeneration = new TreeMap<>();
         copies.forEach((msgId, copy) -> byGeneration
@@ -261,7 +261,7 @@ final class EntryGenerator {
         effects.add(new Removed(endpoint, generation, reasons[random.nextInt(reasons.length)], ids, bytes));
     }
 
-    /** The oldest of the replay log leave it, up to any message, one of this very entry now and then; or all do. */
+    /** Trims the replay log through a random message, which may be in this entry, or trims all of it. */
     private void trim(long firstId) {
         TreeMap<Long, Integer> sizes = new TreeMap<>();
         vpn.replayLog.forEach((msgId, logged) -> sizes.put(msgId, logged.sizeBytes()));
@@ -281,7 +281,7 @@ final class EntryGenerator {
 
     private TreeMap<Long, NaiveVpn.Copy> toRemove(long endpoint) {
         TreeMap<Long, NaiveVpn.Copy> copies = new TreeMap<>();
-        // Late acknowledgements take what is set aside, newer values what is held back.
+        // Includes the set-aside backlog (late acknowledgements) and the held-back one (replacement by a newer value).
         vpn.endpoint(endpoint).parts().forEach(part -> copies.putAll(part.copies));
         for (MessageSlot slot : messages) {
             slot.placements().stream()

@@ -131,7 +131,7 @@ class EntryIndexTest {
             index.append(entry, entry, 1, 1_100, 1, 0, LoggedPart.NONE);
         }
         byte[] stored = index.serialize(512);
-        index.load(IndexBlockCodec.decode(512, stored)); // loads the classes
+        index.load(IndexBlockCodec.decode(512, stored)); // Loads the classes before the measurement.
         var thread = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = thread.getCurrentThreadAllocatedBytes();
 

@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A VPN in which a test commits entries one by one: stored in memory and folded. */
+/** A VPN in which a test commits entries one by one. Each entry is stored in memory and applied to the state. */
 final class Fold {
     static final String VPN = "v";
     static final int MESSAGE_BYTES = 100;
@@ -41,7 +41,7 @@ final class Fold {
         return checkpointing;
     }
 
-    /** Commits an entry with these effects; its number. */
+    /** Commits an entry with these effects and returns its commit number. */
     long commit(Effect... effects) {
         return commit(List.of(), effects);
     }
@@ -82,7 +82,7 @@ final class Fold {
         }
     }
 
-    /** Commits so many messages to one endpoint in one entry; its number. */
+    /** Commits {@code count} messages to one endpoint in one entry, and returns its commit number. */
     long publish(long endpoint, int count) {
         List<MessageSlot> messages = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -91,7 +91,7 @@ final class Fold {
         return commit(messages);
     }
 
-    /** Removes messages of {@link #MESSAGE_BYTES} from an endpoint. */
+    /** Returns an effect that acknowledges messages of {@link #MESSAGE_BYTES} each on an endpoint. */
     static Removed removed(long endpoint, long... msgIds) {
         return new Removed(endpoint, 1, Removal.ACKNOWLEDGED, msgIds, (long) msgIds.length * MESSAGE_BYTES);
     }
@@ -110,7 +110,7 @@ final class Fold {
                 new BodyLocation(null, 0, MESSAGE_BYTES, 0));
     }
 
-    /** Writes everything that differs from the checkpoint. */
+    /** Writes checkpoint batches until no dirty rows remain. */
     void checkpoint() {
         do {
             store.writeCheckpoint(checkpointing.copy());
@@ -118,13 +118,13 @@ final class Fold {
         } while (checkpointing.waiting() > 0);
     }
 
-    /** Where a recovery would begin now. */
+    /** Returns the commit number at which recovery would start now. */
     long durableTailFrom() {
         io.reprise.broker.model.store.@Nullable Checkpoint checkpoint = store.checkpoint();
         return checkpoint == null ? 1 : checkpoint.tailFrom();
     }
 
-    /** Deletes what is dead by the checkpoint written. */
+    /** Deletes the unreferenced entries before the stored {@code tail_from}, and returns their commit numbers. */
     List<Long> reclaim() {
         List<Long> dead = state.entries().dead(durableTailFrom(), Integer.MAX_VALUE);
         store.deleteEntries(dead);
@@ -132,7 +132,7 @@ final class Fold {
         return dead;
     }
 
-    /** The owner is gone, another takes over. */
+    /** Simulates a crash: a new owner takes over and recovers the state. */
     void crash() {
         store = store.takeOver();
         state = Recovery.recover(store).state();

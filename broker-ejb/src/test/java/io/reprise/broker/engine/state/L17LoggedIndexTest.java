@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** L17: what is asked of the replay log is answered from memory, in few steps however much it holds. */
+/** Tests that queries on the replay log are answered from memory, in few steps regardless of its size [LOG.md L17]. */
 class L17LoggedIndexTest {
     private static final int ENTRIES = 2_000_000;
     private static final int MESSAGES_AN_ENTRY = 5;
@@ -21,7 +21,7 @@ class L17LoggedIndexTest {
 
     private final LoggedIndex log = index.logged();
 
-    /** Every third entry is logged: 10 million messages, of 100 bytes each. Two entries a second. */
+    /** Appends 10 million messages of 100 bytes each. Every third entry is logged, at two logged entries per second. */
     private void tenMillionMessages() {
         for (int i = 0; i < ENTRIES; i++) {
             index.append(3L * i + 1, 0, 0, 0, 0, 0, LoggedPart.NONE);
@@ -86,7 +86,7 @@ class L17LoggedIndexTest {
         assertThat(log.count(0, Long.MAX_VALUE)).isEqualTo(10_000_000L - 5 * 1_234_567);
     }
 
-    /** A broker that is left alone for months, and one whose clock has stood still. */
+    /** Covers a broker that is idle for months, and a clock that stands still. */
     @Test
     void l17_findsTimesExactlyHoweverFarApartOrClose() {
         long[] times = {5, 5, 5, 6, 40 * DAY_MILLIS, 41 * DAY_MILLIS, 41 * DAY_MILLIS, 4_000 * DAY_MILLIS};
@@ -103,7 +103,7 @@ class L17LoggedIndexTest {
         assertThat(log.sizeBytes()).isEqualTo(8L << 33);
     }
 
-    /** Else a log of messages that every endpoint has consumed would be rewritten over and over. */
+    /** Otherwise logged messages that every endpoint has consumed would be rewritten repeatedly. */
     @Test
     void l16_anEntryFullOfLoggedMessagesIsNotMostlyDead() {
         index.append(1, 1, 100, 100_000, 100, IndexBlock.LOGGED, new LoggedPart(100, 100_000, 1, 1));

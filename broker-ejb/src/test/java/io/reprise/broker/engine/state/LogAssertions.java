@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Holds the index of the replay log against the oracle's list of it, through all that can be asked. */
+/** Compares the index of the replay log with the reference model, using every query of the index. */
 final class LogAssertions {
     private final NaiveVpn expected;
     private final LoggedIndex actual;
-    /** What the log should hold of each entry. */
+    /** The expected logged part of each entry. */
     private final List<LoggedEntry> entries = new ArrayList<>();
 
     private final TreeMap<Long, Long> bytesOfEntries = new TreeMap<>();

@@ -40,15 +40,18 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** The oracle beside {@link VpnState}: what a log means, in maps and sets, everything derived by counting anew. */
+/**
+ * A simple reference model of {@link VpnState}. It applies entries to plain maps and sets, and recomputes every derived
+ * value on demand.
+ */
 final class NaiveVpn {
     /** A message on an endpoint. */
     record Copy(int lane, int sizeBytes, int generation) {}
 
-    /** An entry the log holds. */
+    /** An entry in the log. */
     record Entry(int bodyBytes, boolean opening, int messages) {}
 
-    /** The ids that an entry gave. */
+    /** The range of message ids that an entry assigned. */
     record Ids(long first, long last) {}
 
     /** A message in the replay log. */
@@ -57,7 +60,10 @@ final class NaiveVpn {
     /** A prepared branch. */
     record Branch(long prepareCommitNo, PreparedWork work) {}
 
-    /** Messages that share a fate, and what is exceptional about them, by the engine's own record of that, as if never loaded. */
+    /**
+     * One backlog of an endpoint (live, set aside or held back) and its delivery notes. The notes use the engine's own
+     * type, as if they had never been loaded from a checkpoint.
+     */
     static final class Part {
         final TreeMap<Long, Copy> copies = new TreeMap<>();
         final Map<Long, Note> notes = new HashMap<>();
@@ -95,7 +101,6 @@ final class NaiveVpn {
         }
     }
 
-    /** An endpoint. */
     static final class Endpoint {
         final Part live = new Part();
         final Part setAside = new Part();
@@ -104,7 +109,7 @@ final class NaiveVpn {
         final Map<Long, Note> notes = live.notes;
         final long[] horizons = new long[Lanes.PRIORITIES];
         final long[] suspects = new long[Lanes.PRIORITIES];
-        /** Backlogs that exist. */
+        /** The generations of the existing backlogs. */
         final TreeSet<Integer> generations = new TreeSet<>(Set.of(1));
 
         int receiving = 1;
@@ -157,7 +162,7 @@ final class NaiveVpn {
         }
     }
 
-    /** With {@link VpnState#SNAPSHOTS}. */
+    /** Includes the pseudo endpoint {@link VpnState#SNAPSHOTS}. */
     final TreeMap<Long, Endpoint> endpoints = new TreeMap<>(Map.of(VpnState.SNAPSHOTS, new Endpoint()));
 
     final TreeMap<String, TreeSet<Long>> publishers = new TreeMap<>();
@@ -172,7 +177,7 @@ final class NaiveVpn {
     long lastTimeMillis;
     long loggedCount;
     long loggedBytes;
-    /** What the replay log holds. */
+    /** The messages in the replay log, by id. */
     final TreeMap<Long, Logged> replayLog = new TreeMap<>();
 
     long trimmedCount;
@@ -309,22 +314,22 @@ final class NaiveVpn {
         }
     }
 
-    /** The endpoint, or one that nobody sees if there is none. */
+    /** Returns the endpoint. If it does not exist, returns a throwaway one, so that the effect is ignored. */
     private Endpoint of(long endpointId) {
         return endpoints.getOrDefault(endpointId, new Endpoint());
     }
 
-    /** An endpoint that exists. */
+    /** Returns an endpoint that must exist. */
     Endpoint endpoint(long id) {
         return Objects.requireNonNull(endpoints.get(id));
     }
 
-    /** The ids of an entry with messages. */
+    /** Returns the id range of an entry that has messages. */
     Ids idsOf(long commitNo) {
         return Objects.requireNonNull(idsOfCommit.get(commitNo));
     }
 
-    /** The entry that holds a message. */
+    /** Returns the commit number of the entry that holds a message. */
     long commitOf(long msgId) {
         return Objects.requireNonNull(commitOfMessage.get(msgId));
     }
@@ -338,14 +343,14 @@ final class NaiveVpn {
         entries.computeIfPresent(commitNo, (same, entry) -> new Entry(bodyBytes, entry.opening(), entry.messages()));
     }
 
-    /** Whether any endpoint has a message, live or not. */
+    /** Whether any endpoint has the message in any of its backlogs. */
     boolean isHeld(long msgId) {
         return endpoints.values().stream()
                 .flatMap(endpoint -> endpoint.parts().stream())
                 .anyMatch(part -> part.copies.containsKey(msgId));
     }
 
-    /** Those that count for the VPN's quota. */
+    /** Returns the endpoints that count for the VPN's quota, which excludes snapshots. */
     Collection<Endpoint> counted() {
         return endpoints.tailMap(VpnState.SNAPSHOTS, false).values();
     }
@@ -356,7 +361,7 @@ final class NaiveVpn {
         return result;
     }
 
-    /** The messages whose bodies moved ones have [LOG.md L13]. */
+    /** Returns the ids of the originals whose bodies moved messages share [LOG.md L13]. */
     Set<Long> roots() {
         return endpoints.values().stream()
                 .flatMap(endpoint -> endpoint.parts().stream())
@@ -366,7 +371,10 @@ final class NaiveVpn {
                 .collect(Collectors.toSet());
     }
 
-    /** What keeps each entry alive, counted: a copy on an endpoint, a moved one's body, an undecided branch, a message in the replay log. */
+    /**
+     * Counts the references to each entry: copies on endpoints, bodies of moved messages, undecided branches and
+     * messages in the replay log.
+     */
     Map<Long, Integer> references() {
         Map<Long, Integer> result = new HashMap<>();
         for (Part part : endpoints.values().stream()
@@ -382,7 +390,7 @@ final class NaiveVpn {
         return result;
     }
 
-    /** Entries of the log that nothing keeps alive, but for opening ones [LOG.md L7]. */
+    /** Returns the entries without references, except opening entries [LOG.md L7]. */
     TreeSet<Long> dead(Map<Long, Integer> references) {
         TreeSet<Long> result = new TreeSet<>();
         entries.forEach((commitNo, entry) -> {

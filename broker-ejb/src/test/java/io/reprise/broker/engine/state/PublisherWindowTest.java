@@ -15,7 +15,7 @@ import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
-/** The highest sequence and the 1,024 below it [spec 1.2]. */
+/** Tests the duplicate detection window: a publisher's highest sequence number and the 1,024 below it. */
 class PublisherWindowTest {
     @Test
     void knowsNothingOfAPublisherWithoutMessages() {
@@ -37,7 +37,7 @@ class PublisherWindowTest {
         assertThat(window.known(0)).as("1,025 below the highest").isEqualTo(Known.BELOW_WINDOW);
     }
 
-    /** Walking up to it one by one would take the committer centuries. */
+    /** Advancing the window one number at a time would block the committer indefinitely. */
     @Test
     void takesTheLargestSequenceThereIs() {
         PublisherWindow window = new PublisherWindow();

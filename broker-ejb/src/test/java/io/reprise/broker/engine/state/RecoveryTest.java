@@ -26,7 +26,7 @@ import java.util.Objects;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Recovery from a checkpoint and the tail, case by case; {@link CrashRecoveryTest} tries everything. */
+/** Tests specific cases of recovery from a checkpoint and the tail. {@link CrashRecoveryTest} covers random ones. */
 class RecoveryTest {
     private static final long QUEUE = 1;
 
@@ -185,7 +185,7 @@ class RecoveryTest {
         assertCorruptCheckpoint("not 4");
     }
 
-    /** L22: rows of a generation that is over stay until somebody deletes them. */
+    /** Rows of an obsolete generation stay in the table until they are deleted [LOG.md L22]. */
     @Test
     void rowsOfAnotherGenerationAreNotPartOfTheBacklog() {
         fold.commit(new EndpointCreated(QUEUE));

@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Makes steps of replays that a committer could have decided on, from the oracle's state. */
+/** Generates random replay effects that are valid for the current state of the reference model. */
 final class ReplayEffects {
     private final Random random;
     private final NaiveVpn vpn;
@@ -23,7 +23,9 @@ final class ReplayEffects {
         this.vpn = vpn;
     }
 
-    /** The start of one, for an entry of its own; nothing now and then. */
+    /**
+     * Occasionally returns the effects that start a replay, which need an entry of their own. Otherwise returns none.
+     */
     List<Effect> start() {
         List<Long> all = new ArrayList<>(vpn.endpoints.keySet());
         if (all.isEmpty() || !chance(0.06)) {
@@ -57,7 +59,7 @@ final class ReplayEffects {
         return effects;
     }
 
-    /** What else a replay may do, for the end of an entry. */
+    /** Returns the other replay effects (feed, join and end), which go at the end of an entry. */
     List<Effect> steps() {
         List<Effect> effects = new ArrayList<>();
         vpn.endpoints.forEach((id, endpoint) -> {

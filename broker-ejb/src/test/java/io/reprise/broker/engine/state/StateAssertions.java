@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Holds a {@link VpnState} against its oracle, through what the engine can ask it. */
+/** Compares a {@link VpnState} with its reference model, using the queries that the engine uses. */
 final class StateAssertions {
     private final NaiveVpn expected;
     private final VpnState actual;
@@ -31,14 +31,14 @@ final class StateAssertions {
         this.actual = actual;
     }
 
-    /** The state that folded the whole log itself, or was recovered and has forgotten what was deleted before. */
+    /** Checks a state that applied the whole log itself, or that no longer lists any deleted entry. */
     static void assertSame(NaiveVpn expected, VpnState actual) {
         new StateAssertions(expected, actual).check(Set.of());
     }
 
     /**
-     * A state just recovered. Entries deleted shortly before may still be listed as dead: they are then deleted again, which does
-     * nothing.
+     * Checks a state that was just recovered. Recently deleted entries may still be listed as reclaimable. Deleting
+     * them again is harmless.
      */
     static void assertRecovered(NaiveVpn expected, VpnState actual) {
         new StateAssertions(expected, actual).check(expected.deletedEntries);
@@ -313,7 +313,9 @@ final class StateAssertions {
         assertThat(index.entries()).as("entries").isEqualTo(expected.entries.size() + stale);
     }
 
-    /** A moved message's body is where it was first, and is known to be needed there. */
+    /**
+     * Checks that the body of each moved message is still in its original entry, and that the state knows it is needed.
+     */
     private void roots(EntryIndex index) {
         Set<Long> roots = expected.roots();
         for (long root : roots) {

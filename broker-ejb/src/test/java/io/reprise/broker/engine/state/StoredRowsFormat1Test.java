@@ -10,7 +10,10 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Content of checkpoint rows that lies in databases: it must be read for ever. Nobody changes these bytes. */
+/**
+ * Compares checkpoint rows with golden bytes. Existing databases contain these bytes, so every future version must read
+ * them. Never change them.
+ */
 class StoredRowsFormat1Test {
     private static final HexFormat HEX = HexFormat.of();
 
@@ -20,12 +23,15 @@ class StoredRowsFormat1Test {
     /** Sequences 4, 5 and 1029 with 1029 the highest: bits 4 and 5 of the ring. */
     private static final String WINDOW = "30" + "00".repeat(127);
 
-    /** An opening entry, one of 3 messages from id 10 on with 300 body bytes, one that is gone, and 509 empty ones. */
+    /**
+     * An opening entry, an entry with 3 messages from id 10 and 300 body bytes, a deleted entry, and 509 empty entries.
+     */
     private static final String BLOCK = "01" + "03010000" + "010903ac02" + "00030000" + "01000000".repeat(509);
 
     /**
-     * In format 2: an entry of 3 messages from id 10 on, of which 2 are logged, 300 bytes taken in at 1,000, 11 the first; one without;
-     * one of 1 message, 4 GiB and 127 ms later; and 509 empty ones.
+     * Format 2. One entry has 3 messages from id 10, of which 2 are logged: 300 bytes, spooled at time 1,000, starting
+     * with id 11. An entry without messages follows, and then one with a 4 GiB message, 127 ms later. The other 509
+     * entries are empty.
      */
     private static final String LOGGED_BLOCK = "02" + "01000000" + "090a03ac02" + "0201ac02e807" + "01030000"
             + "09000101" + "0100" + "80808080107f" + "01010000" + "01000000".repeat(507);
@@ -36,7 +42,10 @@ class StoredRowsFormat1Test {
      */
     private static final String OPEN_BLOCK = "030501" + "02" + "090503ac02" + "0201ac02e807" + "e807c8010102" + "0104";
 
-    /** Of priorities 0 to 9 the horizon and what is suspect; only 4 has 70,000 and 68,999, and 9 has 1,000 and nothing. */
+    /**
+     * The horizon and the suspect limit for priorities 0 to 9. Priority 4 has 70,000 and 68,999, priority 9 has 1,000
+     * and 0, and the rest are 0.
+     */
     private static final String HORIZONS = "00".repeat(8) + "f0a204" + "879b04" + "00".repeat(8) + "e807" + "00";
 
     @Test
@@ -133,7 +142,7 @@ class StoredRowsFormat1Test {
                 .isEqualTo(index.logged().entries(0, Long.MAX_VALUE, 10));
     }
 
-    /** It would not say how many, so trimming could not be exact. */
+    /** Format 1 does not record how many messages are logged, so trimming could not be exact. */
     @Test
     void refusesABlockOfFormat1WithLoggedEntries() {
         byte[] block = HEX.parseHex("01" + "09010101" + "00000000".repeat(511));

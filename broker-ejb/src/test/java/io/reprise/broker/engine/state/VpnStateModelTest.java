@@ -7,7 +7,10 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The fold beside a naive model of it, equal after each of the first 500 random entries, then after each tenth. */
+/**
+ * Applies random entries to {@link VpnState} and to its reference model. They must be equal after each of the first 500
+ * entries, and then after every tenth.
+ */
 class VpnStateModelTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
@@ -48,7 +51,7 @@ class VpnStateModelTest {
             model.apply(commitNo, head, 100);
             state.apply(commitNo, EntryCodec.decode(EntryCodec.encode(head)), 100);
             if (commitNo > 500 && commitNo % 10 != 0) {
-                continue; // the model counts everything anew: slow once there is much
+                continue; // The model recomputes everything, which is slow for a large state.
             }
             try {
                 StateAssertions.assertSame(model, state);

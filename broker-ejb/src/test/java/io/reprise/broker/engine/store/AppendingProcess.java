@@ -15,9 +15,11 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An owner in a process of its own, to be stopped by signals. For each VPN named on standard input it takes it over and appends
- * until it may no more. Says on standard output {@code OPEN epoch commitNo}, then {@code ACK commitNo nonce} for each entry it was
- * told is stored, at last {@code END kind commitNo}.
+ * A VPN owner in a separate process, which a test can pause with signals. It takes over each VPN named on standard
+ * input, and appends entries until an append fails.
+ *
+ * <p>It prints {@code OPEN epoch commitNo}, then {@code ACK commitNo nonce} for each confirmed entry, and finally
+ * {@code END kind commitNo}.
  */
 final class AppendingProcess {
     private static final Duration SILENCE = Duration.ofSeconds(1);

@@ -30,7 +30,7 @@ public record DiskBound(long storedBytes, long neededBytes) {
     /** The constant of the promise in docs/guarantees.md. */
     public static final long ALLOWANCE_BYTES = 1 << 20;
 
-    /** What a needed message may take beside its content and topic. */
+    /** The overhead allowed for each needed message, in addition to its content and topic. */
     private static final int MESSAGE_BYTES = 128;
 
     private static final int HISTORY_OVERHEAD_BYTES = 64;
@@ -75,7 +75,7 @@ public record DiskBound(long storedBytes, long neededBytes) {
                         .sum();
     }
 
-    /** The newest messages that the limits of the history admit. */
+    /** Returns the ids of the newest messages that fit within the history limits. */
     private static Set<Long> history(NavigableMap<Long, MessageSlot> slots, VpnSettings settings, long nowMillis) {
         Set<Long> kept = new HashSet<>();
         Map<String, Integer> perSubject = new HashMap<>();

@@ -4,9 +4,9 @@ import io.reprise.broker.model.store.LogEntry;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Entries for tests: one message each, head and body that say which they are. */
+/** Creates log entries for tests. Each has one message, and its head and default body contain the commit number. */
 final class EntryMaker {
-    /** Found by proxies in the bytes of every entry made here. */
+    /** Part of every default body, so that {@link FaultyProxy} can recognise the insert. */
     static final String MARKER = "%entry%";
 
     private static final AtomicLong NONCES = new AtomicLong(1L << 40);

@@ -19,25 +19,27 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A way to the database that breaks on order. Requests in whose bytes {@code marker} is found meet, one after the other, the faults
- * that were armed; all else passes.
+ * A TCP proxy to the database that injects faults. Each request that contains {@code marker} gets the next armed fault.
+ * All other traffic passes through.
  */
 public final class FaultyProxy implements Closeable {
-    /** What may happen to a marked request. */
+    /** The faults that can be applied to a marked request. */
     public enum Fault {
-        /** It passes. */
+        /** The request passes through. */
         NONE,
-        /** It never reaches the server; the client sees a lost connection. */
+        /** The request never reaches the server, and the client loses its connection. */
         CUT_BEFORE,
-        /** The server has answered; the answer is lost with the connection. */
+        /** The server answers, but the answer is lost with the connection. */
         CUT_AFTER,
-        /** The client's connection is lost at once; the server gets the request at the same time. */
+        /** The request is forwarded, and the client loses its connection at the same time. */
         CUT_WHILE,
-        /** The client's connection is lost; the server gets the request when {@link #deliverLate()} says so. */
+        /**
+         * The client loses its connection. The request reaches the server only when {@link #deliverLate()} is called.
+         */
         CUT_DELIVER_LATE,
-        /** The server has answered; the client gets nothing, and no end of the connection, until {@link #letGo()}. */
+        /** The server answers, but the answer is held until {@link #resume()}. The connection stays open. */
         HOLD_ANSWER,
-        /** Nothing reaches the server until {@link #letGo()}; the connection stays. */
+        /** The request is held until {@link #resume()}. The connection stays open. */
         HOLD_REQUEST
     }
 
@@ -63,7 +65,7 @@ public final class FaultyProxy implements Closeable {
         return listener.getLocalPort();
     }
 
-    /** How many marked requests came by. */
+    /** Returns the number of marked requests seen so far. */
     public int marked() {
         return marked.get();
     }
@@ -72,7 +74,7 @@ public final class FaultyProxy implements Closeable {
         armed.addAll(Arrays.asList(faults));
     }
 
-    /** Gives the server the oldest request that was kept back; false if there is none. Returns when the server has answered. */
+    /** Sends the oldest delayed request to the server and waits for the answer. Returns false if there is none. */
     public boolean deliverLate() {
         Runnable oldest;
         synchronized (this) {
@@ -85,7 +87,7 @@ public final class FaultyProxy implements Closeable {
         return true;
     }
 
-    /** How many requests wait for {@link #deliverLate()}. */
+    /** Returns the number of requests that wait for {@link #deliverLate()}. */
     synchronized int keptBack() {
         return late.size();
     }
@@ -95,7 +97,7 @@ public final class FaultyProxy implements Closeable {
         heldLatch().await();
     }
 
-    /** Lets go what is held, and holds nothing more until armed again. */
+    /** Forwards the held request or answer. Nothing more is held until another fault is armed. */
     public synchronized void letGo() {
         letGo.countDown();
         held = new CountDownLatch(1);
@@ -107,7 +109,7 @@ public final class FaultyProxy implements Closeable {
         blackHole = true;
     }
 
-    /** Ends every connection. New ones work. */
+    /** Closes every connection. New connections work normally. */
     public void cutAll() {
         blackHole = false;
         List.copyOf(sockets).forEach(FaultyProxy::closeQuietly);
@@ -149,7 +151,7 @@ public final class FaultyProxy implements Closeable {
                 start("answers", link::answers);
             }
         } catch (IOException closed) {
-            // The proxy was closed, or the server is away: the client meets a refused connection next time.
+            // Either the proxy was closed, or the server is down. In the second case, keep accepting connections.
             if (!listener.isClosed()) {
                 start("accept", this::accept);
             }
@@ -175,7 +177,7 @@ public final class FaultyProxy implements Closeable {
         try {
             closeable.close();
         } catch (IOException alreadyGone) {
-            // It was to end, and did.
+            // The socket is already closed.
         }
     }
 
@@ -188,7 +190,7 @@ public final class FaultyProxy implements Closeable {
         return false;
     }
 
-    /** One connection. */
+    /** One proxied connection. */
     private final class Link {
         private final Socket client;
         private final Socket server;
@@ -216,7 +218,7 @@ public final class FaultyProxy implements Closeable {
             }
         }
 
-        /** Whether the connection goes on. */
+        /** Returns whether the connection stays in use. */
         private boolean pass(byte[] bytes, int length) throws IOException, InterruptedException {
             Fault fault = isMarked(bytes, length) ? next() : Fault.NONE;
             switch (fault) {
@@ -290,7 +292,7 @@ public final class FaultyProxy implements Closeable {
                     signalAnswered();
                 }
             } catch (IOException | InterruptedException gone) {
-                // Ends below.
+                // The connection is closed below.
             }
             signalAnswered();
             end();

@@ -25,9 +25,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store of one VPN, in memory, with the promises of {@link VpnStore}: the key is the fence of {@link #append}, the epoch the
- * fence of every other writer, and no order of derived rows. {@link #takeOver} gives another owner of the same rows. Can be told to
- * fail. Thread-safe.
+ * An in-memory {@link VpnStore} with the same guarantees as the real one. The commit number fences {@link #append}, the
+ * epoch fences every other write, and checkpoint rows are loaded in no particular order.
+ *
+ * <p>{@link #takeOver} creates another owner of the same rows. Tests can inject faults. Thread-safe.
  */
 public final class InMemoryVpnStore implements VpnStore {
     private static final long MAX_ROW_BYTES = 16L << 20;
@@ -44,7 +45,7 @@ public final class InMemoryVpnStore implements VpnStore {
     private final AtomicLong heartbeats = new AtomicLong();
     private volatile boolean closed;
 
-    /** What can be made to fail. */
+    /** The calls that can be made to fail. */
     public enum Call {
         READ,
         UPLOAD,
@@ -54,11 +55,11 @@ public final class InMemoryVpnStore implements VpnStore {
         WRITE_CHECKPOINT
     }
 
-    /** How it fails: with a {@link StoreUnavailableException}, either way. */
+    /** How a call fails. Both kinds throw {@link StoreUnavailableException}. */
     public enum Fault {
-        /** Nothing was done. */
+        /** The call had no effect. */
         NOT_DONE,
-        /** It was done, and the answer was lost. */
+        /** The call took effect, but its answer was lost. */
         DONE_UNKNOWN
     }
 
@@ -73,36 +74,38 @@ public final class InMemoryVpnStore implements VpnStore {
         }
     }
 
-    /** A VPN without anything, owned. */
+    /** Creates an empty VPN and returns its owner's store. */
     public static InMemoryVpnStore create(String vpn) {
         return create(vpn, InstantSource.system());
     }
 
-    /** @param clock the database's */
+    /**
+     * @param clock the database's clock
+     */
     public static InMemoryVpnStore create(String vpn, InstantSource clock) {
         return new InMemoryVpnStore(vpn, clock, new StoreRows());
     }
 
-    /** Another owner of the same rows; from now on this one is fenced. */
+    /** Returns a new owner of the same rows, which fences this one. */
     public InMemoryVpnStore takeOver() {
         return new InMemoryVpnStore(vpn, clock, rows);
     }
 
-    /** Makes the next such call fail. */
+    /** Makes the next call of the given kind fail. */
     public void failNext(Call call, Fault fault) {
         synchronized (rows) {
             faults.put(call, fault);
         }
     }
 
-    /** Whether the fault set by {@link #failNext} is still to come. */
+    /** Whether the fault set by {@link #failNext} is still pending. */
     public boolean willFail(Call call) {
         synchronized (rows) {
             return faults.containsKey(call);
         }
     }
 
-    /** The length of all uploads. */
+    /** Returns the total size of all uploads. */
     public long uploadedBytes() {
         synchronized (rows) {
             return rows.uploads.values().stream()
@@ -111,21 +114,21 @@ public final class InMemoryVpnStore implements VpnStore {
         }
     }
 
-    /** Makes the next append end in REFUSED. */
+    /** Makes the next append return {@code REFUSED}. */
     public void refuseNextAppend(String reason) {
         synchronized (rows) {
             refusal = reason;
         }
     }
 
-    /** The database goes away: appends wait, everything else fails. */
+    /** Simulates a database outage: appends wait, and all other calls fail. */
     public void goAway() {
         synchronized (rows) {
             away = true;
         }
     }
 
-    /** The database is back. */
+    /** Ends the simulated outage. */
     public void comeBack() {
         synchronized (rows) {
             away = false;
@@ -147,28 +150,28 @@ public final class InMemoryVpnStore implements VpnStore {
         }
     }
 
-    /** Every entry there is, in order. */
+    /** Returns all entries in commit order. */
     public List<LogEntry> log() {
         synchronized (rows) {
             return List.copyOf(rows.log.values());
         }
     }
 
-    /** The rows of one derived table, in no order. */
+    /** Returns the rows of one checkpoint table, in no particular order. */
     public <T> List<T> derived(Class<T> table) {
         synchronized (rows) {
             return only(table, rows.derivedInAnyOrder());
         }
     }
 
-    /** The configuration rows of one table, as inserted. */
+    /** Returns the configuration rows of one table, in insertion order. */
     public <T> List<T> configuration(Class<T> table) {
         synchronized (rows) {
             return only(table, rows.configuration.values());
         }
     }
 
-    /** The VPN's checkpoint row; null before the first. */
+    /** Returns the VPN's checkpoint row, or null before the first checkpoint. */
     public @Nullable Checkpoint checkpoint() {
         synchronized (rows) {
             return rows.checkpoint;
@@ -246,7 +249,7 @@ public final class InMemoryVpnStore implements VpnStore {
         }
     }
 
-    /** False if interrupted before it was there. */
+    /** Waits until the database is available. Returns false if the append was interrupted first. */
     private boolean awaitDatabase() {
         while (away && !interrupted) {
             try {
@@ -389,7 +392,7 @@ public final class InMemoryVpnStore implements VpnStore {
         guarded(Call.WRITE_CHECKPOINT, () -> rows.write(batch));
     }
 
-    /** The first of a checkpoint's transactions only: the owner ends before the others. */
+    /** Runs only the first of a checkpoint's transactions, as if the owner crashed before the others. */
     public void beginCheckpoint(CheckpointBatch batch) {
         guarded(Call.WRITE_CHECKPOINT, () -> rows.drop(batch));
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** [LOG.md L10] A start refuses while the owner lives, and waits for one that is going. */
+/** Tests that opening a VPN fails while its owner is alive, and waits for an owner that is stopping [LOG.md L10]. */
 @Timeout(60)
 class L10LiveOwnerTest {
     private static Database patient;
@@ -59,7 +59,9 @@ class L10LiveOwnerTest {
         }
     }
 
-    /** A duty that looks once more while the VPN stops: the lock would be nobody's to give up. */
+    /**
+     * An ownership check can run once more while the VPN stops. If it took the lock again, nothing would release it.
+     */
     @Test
     void holdsNothingAgainOnceItHasClosed() {
         VpnStore first = TestDatabase.shared().openVpn(vpn, "first");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** [LOG.md L15] What a checkpoint wrote is what a recovery loads. */
+/** Tests that recovery loads exactly the rows that checkpoints wrote [LOG.md L15]. */
 @Timeout(60)
 class L15CheckpointTest {
     private static final byte[] BYTES = {0, 1, -1, 127, -128, 0};

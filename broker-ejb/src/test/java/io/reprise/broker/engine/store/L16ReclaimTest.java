@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** [LOG.md L11, L15, L16, L18] Reading the log, and taking room back from it. */
+/** Tests reading, deleting and rewriting log entries [LOG.md L11, L15, L16, L18]. */
 @Timeout(60)
 class L16ReclaimTest {
     private final String vpn = TestDatabase.newVpn();

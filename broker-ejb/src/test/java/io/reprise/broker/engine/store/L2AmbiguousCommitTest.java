@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** [LOG.md L2] Same bytes, same slot, whatever the connection does. */
+/** Tests that a retry writes the same bytes under the same commit number, however the connection fails [LOG.md L2]. */
 @Timeout(120)
 class L2AmbiguousCommitTest {
     private static final int ENTRIES = 400;
@@ -131,7 +131,7 @@ class L2AmbiguousCommitTest {
                     .as("seed %s entry %s", seed, i)
                     .isEqualTo(Kind.COMMITTED);
             written.add(entry.nonce());
-            // The kept ones hold connections of the server: not too many at a time.
+            // Each delayed request holds a server connection, so limit their number.
             while (proxy.keptBack() > random.nextInt(20)) {
                 proxy.deliverLate();
             }

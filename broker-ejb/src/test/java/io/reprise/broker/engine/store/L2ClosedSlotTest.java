@@ -16,7 +16,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** [LOG.md L2, L3] A definite no fails an entry only after its slot was closed. */
+/**
+ * Tests that a rejected entry fails only after an empty entry has taken its commit number, or "closed its slot" [LOG.md
+ * L2, L3].
+ */
 @Timeout(60)
 class L2ClosedSlotTest {
     private static FaultyProxy proxy;

@@ -13,7 +13,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** [LOG.md L1, L2] The database is killed while entries are being written, and comes back. */
+/** Kills and restarts the database while entries are being written [LOG.md L1, L2]. */
 @Timeout(120)
 class L2DatabaseKilledTest {
     private static final int ROUNDS = 4;
@@ -57,7 +57,10 @@ class L2DatabaseKilledTest {
         }
     }
 
-    /** Counted from now: what was written before the database came back was not interrupted by its end. */
+    /**
+     * Waits for a round of further entries. Counting starts now, because entries from before the restart do not show
+     * that appends have resumed.
+     */
     private static void awaitARound(AtomicInteger appended, CompletableFuture<Void> appending) {
         int until = appended.get() + ENTRIES_A_ROUND;
         Awaitility.await().forever().until(() -> appended.get() >= until || appending.isDone());

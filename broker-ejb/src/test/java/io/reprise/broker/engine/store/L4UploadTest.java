@@ -13,7 +13,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** [LOG.md L4] Large content is stored beforehand, read in parts, and swept when nothing refers to it. */
+/**
+ * Tests that large bodies are uploaded in advance, can be read in parts, and are deleted when no entry refers to them
+ * [LOG.md L4].
+ */
 @Timeout(60)
 class L4UploadTest {
     private static final int MIB = 1 << 20;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** [LOG.md L6] Configuration and its entry are one transaction. */
+/** Tests that a configuration change and its entry are one transaction [LOG.md L6]. */
 @Timeout(60)
 class L6ConfigurationTest {
     private static FaultyProxy proxy;
@@ -104,8 +104,8 @@ class L6ConfigurationTest {
         proxy.arm(fault);
         LogEntry entry = TestDatabase.entry(store, slot);
 
-        // A commit kept back holds the slot's lock: it comes when the second try waits for it, or after that has
-        // failed.
+        // A delayed commit holds the lock on the entry's row. This thread delivers it while the retry waits for that
+        // lock, or after the retry has failed.
         Thread late = new Thread(() -> {
             while (fault == Fault.CUT_DELIVER_LATE && !proxy.deliverLate()) {
                 Thread.onSpinWait();

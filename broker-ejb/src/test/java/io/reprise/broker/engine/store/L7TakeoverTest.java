@@ -19,7 +19,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** [LOG.md L7] The epoch, the opening entry, and what a former owner can still do: nothing. */
+/**
+ * Tests that a takeover raises the epoch, writes an opening entry, and fences every write of the former owner [LOG.md
+ * L7].
+ */
 @Timeout(60)
 class L7TakeoverTest {
     private static FaultyProxy proxy;

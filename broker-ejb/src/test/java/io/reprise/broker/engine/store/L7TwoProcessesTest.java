@@ -19,8 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * [LOG.md L7, L10] Two processes on one database: the owner is stopped in the middle of a commit, another takes over, the former
- * goes on. What it was told is stored is there, and nothing of it comes after.
+ * Tests two processes on one database [LOG.md L7, L10]. The owner is paused during a commit, another process takes
+ * over, and the former owner resumes. All its confirmed entries must be stored, and none of its entries may follow the
+ * takeover.
  */
 @Timeout(120)
 @Tag("system")
@@ -88,7 +89,10 @@ class L7TwoProcessesTest {
         }
     }
 
-    /** Reads until so many are known, or the owner said something else, which is returned. */
+    /**
+     * Reads ACK lines until {@code count} entries are acknowledged, or until the owner prints another line. Returns the
+     * last line read.
+     */
     private String readAcknowledged(List<long[]> acknowledged, int until) throws IOException {
         String line = "";
         while (acknowledged.size() < until) {

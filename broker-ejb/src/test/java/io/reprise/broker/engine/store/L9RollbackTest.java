@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** [LOG.md L9] No writer continues on a database that has lost one of its commits. */
+/** Tests that no writer continues on a database that has lost one of its commits [LOG.md L9]. */
 @NullMarked
 class L9RollbackTest {
     private final String vpn = TestDatabase.newVpn();

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** [LOG.md L9] A server without the last entry is not the one that was written to: a failover, a restored backup. */
+/**
+ * Tests that the owner detects a database that lacks its last entry, as after a failover or a restored backup [LOG.md
+ * L9].
+ */
 @Timeout(60)
 class L9SameDatabaseTest {
     private static FaultyProxy proxy;

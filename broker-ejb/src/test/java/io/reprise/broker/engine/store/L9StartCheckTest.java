@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.mariadb.jdbc.MariaDbDataSource;
 
-/** [LOG.md L1, L9] A database that would lose messages is refused, in words that say what to change. */
+/**
+ * Tests that start-up rejects a database that could lose messages, with an error that says what to change [LOG.md L1,
+ * L9].
+ */
 @Timeout(60)
 class L9StartCheckTest {
     private static MariaDbServer server;
@@ -156,7 +159,10 @@ class L9StartCheckTest {
         }
     }
 
-    /** They are named one by one; one that is forgotten there would be missed only by who needs it. */
+    /**
+     * The migrations are listed by name in the code. Without this test, a missing one would be noticed only when its
+     * schema change is needed.
+     */
     @Test
     void runsEveryMigrationThereIs() throws Exception {
         Path folder = Path.of(Objects.requireNonNull(
@@ -187,7 +193,7 @@ class L9StartCheckTest {
         return names;
     }
 
-    /** A pool that does not look at what it gets back. */
+    /** A pool that returns the same connection without validating it. */
     private static final class OneConnection extends MariaDbDataSource {
         private final Connection only;
 

@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A page under {@code docs/} that is produced from declarations in the code. A test holds the page against them and fails when it is
- * stale; with {@code -Dreprise.docs=write} it writes the page instead.
+ * A page under {@code docs/} that is generated from declarations in the code. A test compares the page with the
+ * generated text and fails if it is stale. With {@code -Dreprise.docs=write}, the test rewrites the page instead.
  */
 public final class CheckedInDocument {
     private final Path file;
@@ -18,12 +18,15 @@ public final class CheckedInDocument {
         this.file = file;
     }
 
-    /** The page of that file name, seen from a module's own directory, in which its tests run. */
+    /**
+     * Returns the page with the given file name. The path is relative to the module's directory, in which its tests
+     * run.
+     */
     public static CheckedInDocument named(String fileName) {
         return new CheckedInDocument(Path.of("..", "docs", fileName));
     }
 
-    /** Fails unless the page is what the declarations give. */
+    /** Fails unless the page equals the generated text. */
     public void mustBe(String expected) {
         try {
             if ("write".equals(System.getProperty("reprise.docs"))) {

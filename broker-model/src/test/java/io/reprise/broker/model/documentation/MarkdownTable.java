@@ -3,7 +3,7 @@ package io.reprise.broker.model.documentation;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** Builds a table of a produced page, row by row. */
+/** Builds a Markdown table for a generated page, row by row. */
 public final class MarkdownTable {
     private final StringBuilder text = new StringBuilder();
 
@@ -12,7 +12,7 @@ public final class MarkdownTable {
         text.append("|").append("---|".repeat(titles.length)).append('\n');
     }
 
-    /** Adds a row; a bar within a cell is escaped. */
+    /** Adds a row, escaping any {@code |} in its cells. */
     public MarkdownTable row(String... cells) {
         text.append(Arrays.stream(cells)
                 .map(cell -> cell.replace("|", "\\|"))

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Events and alarms, and the page about them (spec 5.6). */
+/** Tests the list of alarms, and checks that docs/events.md is current. */
 class EventsDocumentTest {
     @Test
     void documentIsCurrent() {

@@ -4,7 +4,7 @@ import io.reprise.broker.model.documentation.MarkdownTable;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeList;
 
-/** The attributes of one kind of object as the table of their page under {@code docs/}. */
+/** Renders a list of attributes as a table for a generated page under {@code docs/}. */
 final class SettingsTable {
     private SettingsTable() {}
 

@@ -52,7 +52,10 @@ class MessageCodecTest {
                 .isInstanceOf(MalformedWireException.class);
     }
 
-    /** Its checksum lies beside it, in the entry's directory: here a changed bit may give another message, and nothing else. */
+    /**
+     * The checksum is in the entry's directory, not in the encoded message. A flipped bit may therefore decode as a
+     * different message, but must not cause any other exception.
+     */
     @Property(tries = 60)
     void damageIsAMessageOrIsRefusedAsMalformed(@ForAll("messages") Message message) {
         byte[] bytes = MessageCodec.encode(message);
@@ -110,7 +113,7 @@ class MessageCodecTest {
         byte[] bytes = MessageCodec.encode(Message.to(TopicName.of("a"))
                 .publisher(new PublisherStamp("p", 1))
                 .build());
-        bytes[2] |= 1 << 6; // the flags' second byte: bit 13 is the first that has no meaning yet
+        bytes[2] |= 1 << 6; // Sets an unassigned bit in the second byte of the flags.
 
         assertThatThrownBy(() -> MessageCodec.decode(bytes))
                 .isInstanceOf(MalformedWireException.class)
@@ -130,7 +133,7 @@ class MessageCodecTest {
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_PARAMETER));
     }
 
-    /** These bytes lie in databases: whatever becomes of the format, they must be read for ever. */
+    /** Existing databases contain these bytes, so every future version must be able to read them. */
     @Test
     void readsWhatFormat1Wrote() throws IOException {
         Message message = goldenMessage();

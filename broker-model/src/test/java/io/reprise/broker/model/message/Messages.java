@@ -9,11 +9,11 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 import net.jqwik.api.arbitraries.StringArbitrary;
 
-/** Arbitrary messages, as publishers may make them. */
+/** Generators of arbitrary valid messages, for property tests. */
 final class Messages {
     private Messages() {}
 
-    /** Text of all Unicode but surrogates alone. */
+    /** Generates text from all Unicode characters except surrogates. */
     static StringArbitrary texts() {
         return Arbitraries.strings().excludeChars(surrogates());
     }
@@ -30,7 +30,7 @@ final class Messages {
         return Arbitraries.bytes().array(byte[].class).ofMaxSize(300);
     }
 
-    /** Values a property may have. */
+    /** Generates valid property values. */
     static Arbitrary<Object> propertyValues() {
         return Arbitraries.oneOf(List.of(
                 Arbitraries.of(true, false).asGeneric(),
@@ -44,7 +44,7 @@ final class Messages {
                 Arbitraries.of("", "\uD83D\uDE00", "ü/€").asGeneric()));
     }
 
-    /** Values an entry of a map or stream message may have. */
+    /** Generates valid values for the body of a map or stream message. */
     static Arbitrary<Object> bodyValues() {
         return Arbitraries.oneOf(
                 List.of(propertyValues(), Arbitraries.chars().all().asGeneric(), bytes().asGeneric()));

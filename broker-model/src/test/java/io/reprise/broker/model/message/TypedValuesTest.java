@@ -74,7 +74,7 @@ class TypedValuesTest {
         }
     }
 
-    /** Tag and zig-zag varint of the number that is one too large, or a tag without a meaning. */
+    /** Each input is a type tag followed by a number just outside the type's range, or an unknown tag. */
     @ParameterizedTest
     @ValueSource(strings = {"short", "char", "int", "tag"})
     void refusesWhatDoesNotFitItsType(String type) {

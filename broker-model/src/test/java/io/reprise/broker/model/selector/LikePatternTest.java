@@ -6,7 +6,7 @@ import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Patterns against the same ones as regular expressions. */
+/** Compares LIKE patterns with the equivalent regular expressions. */
 class LikePatternTest {
     private final Random random = new Random(8);
 

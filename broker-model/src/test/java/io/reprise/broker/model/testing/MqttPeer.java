@@ -19,8 +19,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * An MQTT client on the loopback address that sends exactly the packets it is told to, and shares no code with the broker. Properties
- * and raw packets are hexadecimal text, in which spaces are ignored. One thread.
+ * An MQTT client on the loopback address that sends exactly the packets that the test specifies, and shares no code
+ * with the broker. Properties and raw packets are hexadecimal text, in which spaces are ignored. Not thread-safe.
  */
 public final class MqttPeer implements AutoCloseable {
     public static final int PUBACK = 0x40;
@@ -83,7 +83,7 @@ public final class MqttPeer implements AutoCloseable {
         out = new BufferedOutputStream(socket.getOutputStream(), 65_536);
     }
 
-    /** A length-prefixed string. */
+    /** Encodes a length-prefixed string. */
     public static String text(String value) {
         byte[] bytes = value.getBytes(UTF_8);
         return id(bytes.length) + HEX.formatHex(bytes);
@@ -103,7 +103,7 @@ public final class MqttPeer implements AutoCloseable {
                 : HEX.toHexDigits((byte) (value | 0x80)) + length(value >> 7);
     }
 
-    /** Properties with their length; nothing in version 3.1.1. */
+    /** Encodes properties with their length. Returns an empty string for MQTT 3.1.1. */
     public String properties(String hex) {
         return version5 ? length(bytes(hex).length) + hex : "";
     }
@@ -193,7 +193,7 @@ public final class MqttPeer implements AutoCloseable {
         }
     }
 
-    /** The next packet that is no PUBLISH. Those before it are kept for {@link #read}. */
+    /** Returns the next packet that is not a PUBLISH. Earlier PUBLISH packets are kept for {@link #read}. */
     public Packet reply() throws IOException {
         Packet next = readSocket();
         while (next.type().equals("PUBLISH")) {

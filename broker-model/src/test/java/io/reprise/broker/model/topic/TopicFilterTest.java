@@ -171,7 +171,10 @@ class TopicFilterTest {
                 .filter(text -> !text.isEmpty() && !text.equals("#P2P/QUE/"));
     }
 
-    /** An independent reading of spec 1.3: one look-ahead for level 1, then a piece for each level. */
+    /**
+     * Implements the wildcard rules of docs/topics-and-queues.md independently: a look-ahead for the first level, then
+     * one expression per level.
+     */
     private static String regex(String filter) {
         String[] levels = filter.split("/", -1);
         boolean alone = levels[0].equals("*") || filter.equals(">");

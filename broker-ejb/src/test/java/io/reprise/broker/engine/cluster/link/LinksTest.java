@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The link protocol between two nodes, with a service whose requests the test answers. */
+/** Tests the link protocol between two nodes, with a service whose requests the test answers. */
 class LinksTest {
     private static final byte[] EMPTY = {};
 
