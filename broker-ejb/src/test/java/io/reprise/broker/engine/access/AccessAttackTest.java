@@ -57,7 +57,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Ways around the access rules [spec 5.4], each of which is closed. */
+/** Tests that the access rules cannot be bypassed. */
 class AccessAttackTest {
     private final TestVpn broker = TestVpn.start();
     private final Acl acl = new Acl(broker);
@@ -78,9 +78,9 @@ class AccessAttackTest {
         return broker.administration.endpoint(EndpointKind.QUEUE, name).orElseThrow();
     }
 
-    // ---- names ----
+    // ---- usernames ----
 
-    /** Each of them, put into a filter as it is, would select more than its own topics. */
+    /** If inserted into a filter unescaped, each of these usernames would match other users' topics. */
     @ParameterizedTest
     @ValueSource(strings = {"*", ">", "u*", "x\n*", "\n>", "\r\n*", "a/../u", "u/x", "\u2028*", "", "!u"})
     void aNameNeverSelectsOthersTopics(String username) {
@@ -148,7 +148,7 @@ class AccessAttackTest {
 
     // ---- temporary endpoints ----
 
-    /** Who answers knows its name, and must not get others' answers by it. */
+    /** A responder knows the name of the reply queue, but must not be able to read other responders' replies. */
     @Test
     void aTemporaryQueueIsReadByItsOwnerAlone() {
         acl.user("requester", DefaultAction.ALLOW, DefaultAction.ALLOW);
@@ -261,7 +261,7 @@ class AccessAttackTest {
         assertThat(queue("q").settings().owner()).isEqualTo("bob");
     }
 
-    /** What it subscribed to durably it still has to be allowed when it comes again, and while it is there. */
+    /** The permission to subscribe is checked again at each bind, and while the flow is bound. */
     @Test
     void aDurableSubscriptionNeedsTheRightToSubscribeWheneverItIsBound() {
         acl.user("u", DefaultAction.ALLOW, DefaultAction.ALLOW);
@@ -287,7 +287,7 @@ class AccessAttackTest {
         assertDenied(() -> acl.as("u").bind(new BindRequest(EndpointKind.TOPIC_ENDPOINT, "s", "client")));
     }
 
-    // ---- the right is taken away while something is held ----
+    // ---- revocation while a resource is in use ----
 
     @Test
     void aBrowserReadsNoFurtherThanItsRight() {
@@ -315,7 +315,7 @@ class AccessAttackTest {
         assertDenied(() -> flow.startReplay("r", ReplayRequest.from(new ReplayStart.Beginning())));
     }
 
-    /** The right goes between the question and the bind. */
+    /** The permission is revoked between the access check and the bind. */
     @Test
     void aBindThatEndsAfterTheRightIsGoneIsRefused() {
         broker.createQueue("q", owned("alice", Permission.CONSUME));
@@ -327,7 +327,7 @@ class AccessAttackTest {
                 throw new IndexOutOfBoundsException(index);
             }
 
-            /** Asked for what it subscribes to, as the last of the questions. */
+            /** Revokes the permission during the last access check, which reads the subscriptions. */
             @Override
             public int size() {
                 if (taken.compareAndSet(false, true)) {
@@ -384,7 +384,7 @@ class AccessAttackTest {
         assertThat(broker.spooled("q")).isZero();
     }
 
-    /** What one check does must not keep another's right alive. */
+    /** An exception in one access check must not prevent other revocations. */
     @Test
     void aCheckThatFailsKeepsNobodyElsesRight() {
         AccessWatch watch = new AccessWatch();
@@ -430,14 +430,14 @@ class AccessAttackTest {
 
         broker.administration.changeEndpoint(EndpointKind.QUEUE, "q", owned("alice", Permission.NO_ACCESS), -1);
 
-        // Who serves anew begins its duties a moment after it serves.
+        // After recovery, the background tasks start shortly after the VPN begins to serve.
         Awaitility.await().untilAsserted(() -> {
             broker.duties.runAll();
             assertThat(flow.endReason()).contains("'bob'");
         });
     }
 
-    /** Between the two there would be a rule that neither of them is, and it would let everything through. */
+    /** A mixture of the old and the new rules could allow everything. */
     @Test
     void aChangeOfSeveralObjectsIsNeverSeenInPart() throws Exception {
         ObjectDirectory objects = broker.core().directory().objects();

@@ -33,14 +33,14 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Rights that an administrator gives and takes away all the time, under eight threads that use them [spec 5.4]. */
+/** Grants and revokes permissions continuously while eight threads publish and consume. */
 class AccessRaceTest {
     private static final int SHORT_FORM = 100;
     private static final int THREADS = 4;
 
     private final TestVpn broker = TestVpn.start(TestVpn::withTimedMarks);
     private final Acl acl = new Acl(broker);
-    /** Changes begun and answered; after an even number of them the right is there. */
+    /** Counts the permission changes that have started. Access is granted after an even number of changes. */
     private final AtomicInteger begun = new AtomicInteger();
 
     private final AtomicInteger answered = new AtomicInteger();
@@ -107,7 +107,7 @@ class AccessRaceTest {
         awaitUse(flip % 2 == 0 ? stored::size : refusals::get);
     }
 
-    /** Somebody meets the right, or its absence, before it changes again. */
+    /** Waits until another call has observed the current permission, before it changes again. */
     private static void awaitUse(IntSupplier uses) {
         int before = uses.getAsInt();
         Awaitility.await().pollInterval(Duration.ofMillis(1)).until(() -> uses.getAsInt() > before);
@@ -129,7 +129,7 @@ class AccessRaceTest {
         };
     }
 
-    /** What is known of the right during a call: what was answered before, if nothing else was begun by its end. */
+    /** Checks a call against the last completed change, unless another change started before the call ended. */
     private void judge(int answeredBefore, boolean granted, String what) {
         if (begun.get() == answeredBefore) {
             assertThat(granted)

@@ -36,7 +36,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What clients may by ACL profiles, client usernames, owners and permissions [spec 5.4]. */
+/** Tests access control by ACL profiles, client usernames, endpoint owners and permissions. */
 class AccessTest {
     private TestVpn broker = TestVpn.start();
 
@@ -297,7 +297,7 @@ class AccessTest {
         assertRejected(publish(as("v"), "users/u/x"), "'v'");
     }
 
-    /** A name of the security domain that has characters of filters must not widen what it may. */
+    /** Wildcard characters in a username from the security domain must not extend its permissions. */
     @Test
     void aNameThatIsAWildcardIsNoWildcard() {
         ObjectName name = ObjectName.of(ObjectKind.ACL_PROFILE, "default");

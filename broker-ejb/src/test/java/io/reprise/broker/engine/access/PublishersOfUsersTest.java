@@ -13,7 +13,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Nobody can have another user's messages taken for sent again [docs/adr/0021]. */
+/**
+ * Publisher ids are scoped by user, so one user cannot cause another's messages to be dropped as duplicates [ADR 0021].
+ */
 class PublishersOfUsersTest {
     private TestVpn broker = TestVpn.start();
 
@@ -31,7 +33,7 @@ class PublishersOfUsersTest {
         return new Acl(broker).as(username);
     }
 
-    /** How many messages of the publish were stored: none if it was taken for one sent again. */
+    /** Returns the number of stored messages, which is 0 for a duplicate. */
     private static long stored(CommitOutcome outcome) {
         return outcome.orThrow().messages();
     }

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whoever changes or deletes what he has read does so to that, or not at all [spec 5.1]: {@code ETag}s are these versions. */
+/**
+ * A versioned change or deletion applies only to the version that the caller read. The management API exposes these
+ * versions as {@code ETag}s.
+ */
 class LostUpdateTest {
     private static final int THREADS = 6;
     private static final int STEPS = 120;
@@ -90,7 +93,7 @@ class LostUpdateTest {
         assertThat(refused).as("seed %s", seed).hasValueGreaterThan(STEPS);
     }
 
-    /** Makes what is not there, changes or deletes what is; whether that was done. */
+    /** Creates the object if it was absent, and otherwise changes or deletes it. Returns whether the call succeeded. */
     private boolean changed(VersionedKind kind, Optional<Long> read, Random random) {
         try {
             if (read.isEmpty()) {

@@ -39,7 +39,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What each client of a VPN has done, and the flows of its endpoints, as administrators see them [spec 1.5, 5.1]. */
+/** Tests the per-client statistics and the flow listings that administrators see. */
 class ClientsTest {
     private final TestVpn broker = TestVpn.start(settings -> settings.withPublishTimeout(SOON.multipliedBy(60)));
     private final MessageVpn shop = broker.connect(new ClientIdentity("alice", ClientIdentity.IN_SERVER, true))

@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a node holds for a VPN that another node owns is charged to its memory budget. */
+/** The buffers that a node keeps for a VPN on another node are charged to its own memory budget. */
 class LinkedMemoryTest {
     private static final long BUDGET_BYTES = 2 << 20;
     private static final String BODY = "x".repeat(200_000);

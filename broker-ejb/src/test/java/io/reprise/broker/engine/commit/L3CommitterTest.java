@@ -24,7 +24,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** L3: decided on committed state plus this batch's overlay, applied after success only; whatever fails leaves no trace. */
+/**
+ * L3: the committer decides on the committed state plus the batch's draft, and applies an entry only after it is
+ * stored. A failed batch leaves no trace.
+ */
 class L3CommitterTest {
     private TestVpn broker = TestVpn.start();
 
@@ -146,7 +149,7 @@ class L3CommitterTest {
         assertThat(broker.drain(broker.consume("q"))).containsExactly("stored");
     }
 
-    /** Found: it was told as a plain error, though the slot may have held it before the new owner emptied it. */
+    /** The entry may have been stored and then removed by the new owner, so a definite rejection would be wrong. */
     @Test
     void l3_fencedWhileWritingTheOutcomeIsUnknownAndWhatWaitedIsRejected() {
         broker.duties.holdRetries();
@@ -186,7 +189,10 @@ class L3CommitterTest {
         assertThat(broker.spooled("q")).isZero();
     }
 
-    /** What a message's places add to an entry counts too: such a unit is refused by itself, its neighbours are stored. */
+    /**
+     * The placements of messages on endpoints count towards the entry size. Only the oversized unit is rejected, and
+     * the rest of its batch is stored.
+     */
     @Test
     void l3_aUnitWhosePlacesMakeItsEntryTooLargeIsRefusedAlone() {
         for (int i = 0; i < 400; i++) {

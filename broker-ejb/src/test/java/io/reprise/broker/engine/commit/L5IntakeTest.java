@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** L5: the lanes of the intake, and what a timeout may take back. */
+/** L5: tests the intake's separate queues, and which operations a timeout can withdraw. */
 class L5IntakeTest {
     private TestVpn broker = TestVpn.start();
 
@@ -162,7 +162,7 @@ class L5IntakeTest {
         assertThat(settledBy.get(10, TimeUnit.SECONDS)).isEqualTo("background");
     }
 
-    /** Found: they slept on for the rest of their publish timeout. */
+    /** Blocked publishers must wake immediately, not at the end of their publish timeout. */
     @Test
     void l5_whoWaitsForRoomIsToldWhenTheVpnStops() throws Exception {
         startWith(Duration.ofSeconds(60), 4);
@@ -181,7 +181,10 @@ class L5IntakeTest {
         gate.open();
     }
 
-    /** Found: as long as refusals came in, the entry that would have made room was not written. */
+    /**
+     * Rejected operations add nothing to an entry. They must still count towards the batch limit, or a stream of them
+     * would delay the write indefinitely.
+     */
     @Test
     void l5_aFloodOfRefusalsDoesNotKeepAnEntryFromBeingWritten() {
         broker.createQueue("q", "q");

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** L6: a change of configuration is a value command, planned, written and taken over by the committer, alone in its entry. */
+/** L6: the committer plans, writes and applies each configuration change, in an entry of its own. */
 class L6ConfigurationCommandTest {
     private TestVpn broker = TestVpn.start();
 

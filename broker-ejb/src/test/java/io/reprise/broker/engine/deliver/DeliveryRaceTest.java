@@ -33,7 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Consumers that come, go and fail on many threads at once: nothing is lost, doubled or miscounted [spec 4.3]. */
+/** Consumers bind, unbind and fail on many threads. No message may be lost, duplicated or miscounted. */
 class DeliveryRaceTest {
     private static final int MESSAGES = 2_000;
     private static final int THREADS = 6;
@@ -63,7 +63,10 @@ class DeliveryRaceTest {
         });
     }
 
-    /** The first that fails says why: the others may then wait for ever for what it had. */
+    /**
+     * Waits for all tasks, but throws at the first failure, because the others may wait forever for the failed task's
+     * messages.
+     */
     private static void awaitAll(List<Future<Boolean>> futures) {
         Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> {
             for (Future<Boolean> future : futures) {
@@ -73,7 +76,7 @@ class DeliveryRaceTest {
         });
     }
 
-    /** One consumer: its hands, and what it does with what it gets. */
+    /** A consumer that settles its deliveries in random ways. */
     private final class Consumer {
         private final Random random;
         private final Map<Long, Consumer> hands;
@@ -104,7 +107,10 @@ class DeliveryRaceTest {
             return true;
         }
 
-        /** One that failed before must be marked first, which the database refuses now and then. */
+        /**
+         * A message that failed before is marked in the log before its delivery, and the test rejects some of those
+         * writes.
+         */
         private @Nullable Delivery receive() {
             try {
                 return random.nextBoolean() ? session.receiveNow() : session.receive(SHORT);
@@ -153,7 +159,10 @@ class DeliveryRaceTest {
             }
         }
 
-        /** Hands an acknowledgement over and releases it before that is decided: whichever it becomes, it becomes only that. */
+        /**
+         * Submits an acknowledgement and releases the delivery before the outcome is known. Exactly one of the two may
+         * take effect.
+         */
         private void acknowledgeAndLetGo(Delivery delivery) {
             WorkUnit unit = WorkUnit.acknowledging(delivery);
             if (random.nextBoolean()) {
@@ -222,7 +231,10 @@ class DeliveryRaceTest {
         assertThat(broker.figures("q").inFlightMsgCount()).isZero();
     }
 
-    /** A queue's session has five that are not presented; one of them is being read, and in flight. Looked at after each entry. */
+    /**
+     * Samples the number of prefetched messages after each entry. A session has up to five unpresented messages, of
+     * which one is being read and counts as in flight.
+     */
     private AtomicInteger watchBuffers() {
         EndpointDispatch dispatch =
                 Objects.requireNonNull(broker.core().dispatch().endpoint(broker.endpointId("q")));
@@ -231,7 +243,7 @@ class DeliveryRaceTest {
         return most;
     }
 
-    /** Whatever is sent ahead to those who stop looking reaches the one who goes on. */
+    /** Messages prefetched for consumers that stop receiving must reach the remaining consumer. */
     @ParameterizedTest
     @ValueSource(longs = {10, 11, 12})
     void consumersThatStopKeepNothingButWhatTheyWerePresented(long seed) throws Exception {
@@ -318,7 +330,9 @@ class DeliveryRaceTest {
         assertThat(broker.figures("q").inFlightMsgCount()).isZero();
     }
 
-    /** On an exclusive queue with one session at work, whoever follows never overtakes what failed before. */
+    /**
+     * On an exclusive queue with one active session, the next consumer never overtakes a message that failed earlier.
+     */
     @ParameterizedTest
     @ValueSource(longs = {7, 8, 9})
     void anExclusiveQueueKeepsItsOrderWhileItsConsumersComeGoAndFail(long seed) throws Exception {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When the standby of an exclusive queue starts. */
+/** Tests when the standby consumer of an exclusive queue starts to receive messages. */
 class ExclusiveOrderTest {
     private static final BranchId BRANCH = new BranchId(7, new byte[] {1}, new byte[] {2});
 

@@ -25,7 +25,10 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a crash counts: what application code had, exactly; never what it had not [spec 4.3, LOG.md L24]. */
+/**
+ * Tests which deliveries count as attempts after a crash: those that were presented to application code, and no others
+ * [LOG.md L24].
+ */
 class L24PresentedMarkTest {
     private static final Duration NEVER = Duration.ofDays(1);
 
@@ -47,7 +50,7 @@ class L24PresentedMarkTest {
         broker.close();
     }
 
-    /** As kill -9: nothing more is written, and another owner recovers. */
+    /** Simulates {@code kill -9}: nothing more is written, and a new owner recovers. */
     private void crash() {
         broker.script.once((entry, really) -> AppendResult.of(AppendResult.Kind.ABANDONED, "the broker dies"));
         broker.vpn.submit(WorkUnit.publishing(TestVpn.message("nobody's", "x"))).await();
@@ -160,7 +163,7 @@ class L24PresentedMarkTest {
         assertThat(next(broker.consume("q")).deliveryCount()).isEqualTo(1);
     }
 
-    /** Found: until the log said so, its session was given the next. */
+    /** The session must not receive the next message while the removal of the mark is being stored. */
     @Test
     void whatIsGivenBackThoughItWasMarkedKeepsItsPlace() {
         broker.publish("q", "m1");
@@ -209,12 +212,12 @@ class L24PresentedMarkTest {
         next(broker.consume("q"));
 
         broker.awaitCommitter();
-        // The horizon is reserved anew; nothing is marked.
+        // The horizon is reserved again, but no delivery is marked.
         assertThat(broker.entriesFrom(commits + 1))
                 .allSatisfy(entry -> assertThat(entry.effects()).noneMatch(effect -> effect instanceof Presented));
     }
 
-    /** Found: a stop that ran out of time missed what had just begun. */
+    /** A stop that times out must also count the deliveries that are too recent to be marked. */
     @Test
     void aStopThatWaitsForNobodyCountsWhatHasJustBegun() {
         startMarkingNothing();
@@ -247,7 +250,9 @@ class L24PresentedMarkTest {
         });
     }
 
-    /** Found: its turn to be marked came while it was in a unit; that was rejected, and it was never marked. */
+    /**
+     * The mark falls due while the delivery is part of a unit. It must still be written after that unit is rejected.
+     */
     @Test
     void whatComesBackFromARejectedUnitIsMarked() {
         broker.publish("q", "m");
@@ -264,7 +269,10 @@ class L24PresentedMarkTest {
         assertThat(next(broker.consume("q")).deliveryCount()).isEqualTo(2);
     }
 
-    /** Found: the same, where the entry that was refused would have replaced it. */
+    /**
+     * The mark falls due while a newer value is about to replace the message. It must still be written after that entry
+     * is rejected.
+     */
     @Test
     void whatANewerValueWouldHaveReplacedIsMarked() {
         broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 0L);
@@ -279,7 +287,10 @@ class L24PresentedMarkTest {
         awaitMark(delivery);
     }
 
-    /** Found: the count of what a crash cut off took the message from a session that was about to be presented it; its mark stayed. */
+    /**
+     * A session claims the message before recovery has stored its count. That count must not take the message from the
+     * session and leave the new mark behind.
+     */
     @Test
     void whatTheCrashCountsTakesNothingFromWhoWasQuickerThanTheLog() throws Exception {
         broker.publish("q", "m");
@@ -329,7 +340,10 @@ class L24PresentedMarkTest {
         assertThat(suspectUpTo).isBetween(1L, 2_000L);
     }
 
-    /** Found: a transaction and a free bean are waited for after a message is taken; a kill then counted what nobody saw. */
+    /**
+     * After taking a message, the adapter may still wait for a transaction and a free bean. A kill during that wait
+     * must not count as an attempt.
+     */
     @Test
     void whatIsMerelyTakenIsNotCounted() {
         broker.publish("q", "m1");
@@ -337,7 +351,7 @@ class L24PresentedMarkTest {
         DeliverySession session = broker.consume("q");
         Delivery taken = Objects.requireNonNull(session.take(TestVpn.SOON));
         assertThat(text(taken)).isEqualTo("m1");
-        // Its turn to be marked comes and goes.
+        // Once a later delivery is marked, the first one would have been marked too.
         Delivery other = Objects.requireNonNull(session.take(TestVpn.SOON));
         assertThat(session.present(other)).isTrue();
         awaitMark(other);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A large transaction's messages lie in an upload and come back from there [LOG.md L4]. */
+/** The messages of a large transaction are stored in an upload, and delivered from there [LOG.md L4]. */
 class LargeTransactionDeliveryTest {
     private TestVpn broker = TestVpn.start();
 
@@ -23,7 +23,7 @@ class LargeTransactionDeliveryTest {
         broker.close();
     }
 
-    /** The texts, put in by one transaction. */
+    /** Publishes the texts in one transaction, and returns them. */
     private List<String> publish(List<String> texts) {
         WorkUnit unit = new WorkUnit();
         texts.forEach(text -> unit.publish(message("q", text)));
@@ -39,7 +39,7 @@ class LargeTransactionDeliveryTest {
         return texts;
     }
 
-    /** Found: a statement for each message, and a backlog came out four times more slowly than it went in. */
+    /** One statement per message would make draining a backlog about four times slower than filling it. */
     @Test
     void itsMessagesAreReadManyAtATime() {
         broker.createQueue("q", "q");

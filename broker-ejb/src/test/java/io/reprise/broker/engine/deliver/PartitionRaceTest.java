@@ -29,8 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Consumers of a partitioned queue that come, go and fail on many threads, with a restart in the middle: of each key one message
- * after the other is handled, by one session at a time, none lost and none twice [spec 1.4, ADR 0010].
+ * Consumers of a partitioned queue bind, unbind and fail on many threads, with a restart in the middle. The messages of
+ * each key must be handled in order, by one session at a time, and exactly once [ADR 0010].
  */
 class PartitionRaceTest {
     private static final int KEYS = 40;
@@ -40,11 +40,11 @@ class PartitionRaceTest {
     private static final Duration SHORT = Duration.ofMillis(2);
 
     private TestVpn broker = TestVpn.start(TestVpn::withTimedMarks);
-    /** How many of each key are acknowledged: the next to be handled. */
+    /** The number of acknowledged messages per key, which is also the number of the next one. */
     private final AtomicIntegerArray handled = new AtomicIntegerArray(KEYS);
 
     private final AtomicInteger done = new AtomicInteger();
-    /** Who has messages of a key now. */
+    /** The consumer that currently has unsettled messages of each key. */
     private final Map<Integer, Consumer> hands = new ConcurrentHashMap<>();
 
     @AfterEach
@@ -72,13 +72,16 @@ class PartitionRaceTest {
         return true;
     }
 
-    /** One flow with a session, until so many messages are acknowledged; what it holds at the end it just leaves. */
+    /**
+     * One flow with one session. It runs until {@code target} messages are acknowledged in total, and leaves its last
+     * deliveries unsettled.
+     */
     private final class Consumer {
         private final Random random;
         private final int until;
         private Flow flow = broker.bind("q");
         private DeliverySession session = flow.openSession();
-        /** Of one key each, in their order. */
+        /** The unsettled deliveries, oldest first. */
         private final List<Delivery> held = new ArrayList<>();
 
         Consumer(long seed, int until) {
@@ -116,7 +119,10 @@ class PartitionRaceTest {
             held.add(delivery);
         }
 
-        /** The oldest is acknowledged; or all fail, the youngest first, so that none overtakes. */
+        /**
+         * Acknowledges the oldest delivery, or fails all of them. It fails the newest first, so that none overtakes
+         * another.
+         */
         private void settle() {
             if (random.nextInt(5) == 0) {
                 failAll();
@@ -138,7 +144,7 @@ class PartitionRaceTest {
             }
         }
 
-        /** Before the broker is told, since from then on another may have it. */
+        /** Must be called before settling, because another consumer may receive the key immediately afterwards. */
         private void letGo(int key) {
             if (held.stream().noneMatch(other -> key(other) == key)) {
                 hands.remove(key, this);

@@ -44,7 +44,7 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Queues whose messages are handled one after another for each key [spec 1.4, ADR 0010]. */
+/** Tests partitioned queues, which deliver the messages of each key one after another [ADR 0010]. */
 class PartitionedQueueTest {
     private TestVpn broker = TestVpn.start();
 
@@ -75,7 +75,7 @@ class PartitionedQueueTest {
         return (int) (crc.getValue() % count);
     }
 
-    /** A key of each partition. */
+    /** Returns one key for each partition. */
     private static List<String> keys(int count) {
         String[] keys = new String[count];
         for (int i = 0, found = 0; found < count; i++) {
@@ -114,7 +114,7 @@ class PartitionedQueueTest {
         }
     }
 
-    /** Users may rely on it. */
+    /** Users may rely on the mapping from keys to partitions. */
     @Test
     void theHashNeverChanges() {
         broker.createQueue("q", partitioned(1000), "q");
@@ -222,7 +222,7 @@ class PartitionedQueueTest {
         assertThat(receivable(keys, two, three)).containsExactly(2, 2);
     }
 
-    /** How many keys' messages each flow gets now. */
+    /** Publishes one message per key, and returns how many each flow receives. */
     private List<Integer> receivable(List<String> keys, Flow... flows) {
         keys.forEach(key -> publish(key, "m"));
         List<Integer> counts = new ArrayList<>();

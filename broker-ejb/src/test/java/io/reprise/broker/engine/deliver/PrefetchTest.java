@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is sent ahead to a session is nobody's yet [spec 4.3]. */
+/** Tests prefetching. A prefetched message is not counted as an attempt, and other sessions can still take it. */
 class PrefetchTest {
     private final TestVpn broker = TestVpn.start();
 
@@ -63,7 +63,7 @@ class PrefetchTest {
         return broker.figures("q").bufferedMsgCount();
     }
 
-    // ---- how many ----
+    // ---- prefetch size ----
 
     @Test
     void aQueuesSessionHasFiveUnpresentedAndATopicEndpoints64() {
@@ -148,9 +148,9 @@ class PrefetchTest {
         assertThat(nextText(one)).isEqualTo("m2");
     }
 
-    // ---- back, uncounted ----
+    // ---- prefetched messages return uncounted ----
 
-    /** TIBCO documents that EMS moves all five to the undelivered queue. */
+    /** In the same scenario, TIBCO documents that EMS moves all five messages to the undelivered queue. */
     @Test
     void whoTakesOneOfFiveAndEndsWithoutAWordHasSeenOne() {
         createQueue(new Prefetch(5));
@@ -270,7 +270,7 @@ class PrefetchTest {
         assertThat(broker.drain(session)).containsExactly("urgent", "m2", "m3", "m4");
     }
 
-    // ---- taken by others ----
+    // ---- other sessions take prefetched messages ----
 
     @Test
     void anIdleSessionTakesWhatIsAheadOfASlowOne() {
@@ -355,7 +355,7 @@ class PrefetchTest {
         assertThat(broker.drain(slow)).containsExactly("m3");
     }
 
-    // ---- removed meanwhile ----
+    // ---- removal of prefetched messages ----
 
     @Test
     void aPurgeReachesWhatIsMerelyAhead() {

@@ -33,7 +33,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Who gets which message next [spec 1.4]. */
+/** Tests which consumer receives which message next. */
 class QueueDeliveryTest {
     private TestVpn broker = TestVpn.start();
 
@@ -150,7 +150,7 @@ class QueueDeliveryTest {
         assertThat(text(waiting.get(10, TimeUnit.SECONDS))).isEqualTo("m2");
     }
 
-    /** Found: who had looked once and gone away was given the next signal, and who waited slept on. */
+    /** The wake-up must go to a waiting session, not to one that polled once and stopped. */
     @Test
     void aConsumerThatLookedOnceAndWentAwayTakesNobodysTurn() throws Exception {
         broker.createQueue("q", queue().with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE), "q");
@@ -281,7 +281,7 @@ class QueueDeliveryTest {
         assertThat(broker.spooled("q")).isZero();
     }
 
-    /** Found: counted and replaced in one entry, it was offered again though it was gone. */
+    /** One entry both counts the failure and replaces the message. */
     @Test
     void aReleaseInTheEntryThatReplacesALastValueBringsNothingBack() {
         broker.createQueue("q", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "q");

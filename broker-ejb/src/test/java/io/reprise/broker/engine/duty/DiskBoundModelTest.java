@@ -37,7 +37,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random traffic of mixed sizes, with failing storage tasks and restarts: the bound holds, and queues and history stay right. */
+/**
+ * Runs random traffic of mixed sizes with failing storage tasks and restarts. Disk usage must stay bounded, and queues
+ * and history must stay correct.
+ */
 @Tag("campaign")
 class DiskBoundModelTest {
     private static final int[] SIZES = {0, 10, 10, 2_000, 2_000, 60_000, 200_000, 400_000};
@@ -181,7 +184,7 @@ class DiskBoundModelTest {
         broker.duties.runAll();
     }
 
-    /** A complete recovery has every missed message, and no position was given twice. */
+    /** Checks that a complete recovery has every missed message, and that no position was assigned twice. */
     private void recover() {
         long after = Math.max(0, published.size() - random.nextInt(12));
         List<Long> received = new ArrayList<>();
@@ -205,7 +208,7 @@ class DiskBoundModelTest {
         }
     }
 
-    /** A fault that is still set delays the tasks by a run each. */
+    /** Each fault that is still armed delays the background tasks by one run. */
     private void settle() {
         FAILING.forEach(unused -> broker.duties.runAll());
         Storage.assertBound(broker);

@@ -48,10 +48,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rows hold at most twice the needed bytes plus a constant, whatever made the rest unnecessary [LOG.md L16]. */
 class DiskBoundTest {
-    /** Is stored in its entry. */
+    /** A body size that is stored in the entry itself. */
     private static final int INLINE = 200_000;
 
-    /** Is uploaded, together with the rest of its transaction. */
+    /** A body size that is uploaded, together with the rest of its transaction. */
     private static final int UPLOADED = 400_000;
 
     private static final int ROUNDS = 10;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** L15: a row stays dirty until it is known to be written, whatever became of the batch it was in. */
+/** L15: a checkpoint row stays dirty until its write is confirmed, whatever the outcome of its batch. */
 class L15CheckpointOutcomeTest {
     private static final int BLOCK = 512;
 
@@ -45,7 +45,10 @@ class L15CheckpointOutcomeTest {
         assertThat(broker.drain(broker.consume("q"))).hasSize(10);
     }
 
-    /** Found: the copy was made after its caller had given up; its rows were never written, and counted as clean. */
+    /**
+     * The committer copies the batch after the checkpointer has timed out. The rows are never written, so they must
+     * stay dirty.
+     */
     @Test
     void l15_aBatchCopiedForACallerWhoGaveUpIsNotLost() throws Exception {
         ScriptedStore.Gate first = broker.holdCommitter();

@@ -25,9 +25,12 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** L15, L16: entries that nobody needs go, mostly dead ones are rewritten in place, and nothing else is touched. */
+/**
+ * L15, L16: unneeded entries are deleted, entries that are mostly waste are rewritten in place, and all others stay
+ * unchanged.
+ */
 class L16CompactionTest {
-    /** A checkpoint contains whole blocks of so many entries. */
+    /** The number of entries in an index block. A checkpoint contains whole blocks. */
     private static final int BLOCK = 512;
 
     private TestVpn broker =
@@ -46,7 +49,7 @@ class L16CompactionTest {
         broker.duties.runAll();
     }
 
-    /** One entry with forty messages, of which two are left: its number. */
+    /** Writes one entry with forty messages, acknowledges all but two, and returns its commit number. */
     private long mostlyDeadEntry() {
         broker.createQueue("q", "q");
         ScriptedStore.Gate gate = broker.holdCommitter();
@@ -158,7 +161,7 @@ class L16CompactionTest {
         assertThat(broker.script.uploads()).isZero();
     }
 
-    /** Found: compaction dropped the last word of an upload that only a dead message had, and the upload stayed for ever. */
+    /** Compaction removes the last reference to such an upload, so nothing else would ever delete it. */
     @Test
     void l16_compactionTakesTheUploadsOfTheDeadWithIt() {
         broker.createQueue("q", "q");

@@ -30,7 +30,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Direct messages behind guaranteed ones of their subject that are not decided [LOG.md L28], and what becomes of them at an end. */
+/**
+ * Tests that a direct message waits behind undecided guaranteed messages on its subject [LOG.md L28], and the ways in
+ * which that wait ends.
+ */
 @Timeout(60)
 class DirectBehindGuaranteedTest {
     private static final String IBM = "/Stocks/NYSE/IBM";
@@ -52,7 +55,7 @@ class DirectBehindGuaranteedTest {
         gate.open();
 
         assertThat(isBehind).isTrue();
-        // What is put behind it while it is handed over has its turn in a later round.
+        // A message queued while the previous one is being forwarded is processed in a later committer round.
         Awaitility.await("nothing is undecided").atMost(TestVpn.SOON).until(() -> !follow(() -> {}));
         assertThat(isNextBehind).containsExactly(true);
     }
@@ -107,7 +110,7 @@ class DirectBehindGuaranteedTest {
         assertThat(sizes(live, 2)).containsExactly(900_000 - 1, 6);
     }
 
-    /** A guaranteed message waits. */
+    /** Submits a guaranteed message that has to wait for space in the replay log. */
     private PendingOutcome withoutRoomInTheLog() {
         new LogOf(vpn).create(1);
         assertThat(vpn.publish(sized(900_000 - 1))).isInstanceOf(Stored.class);
@@ -149,7 +152,7 @@ class DirectBehindGuaranteedTest {
                         () -> {});
     }
 
-    /** The sizes of so many messages' bodies, in order. */
+    /** Waits for the given number of messages, and returns their body sizes in order. */
     private static List<Integer> sizes(LiveSubscription live, int messages) {
         List<Integer> sizes = new ArrayList<>();
         Awaitility.await().atMost(TestVpn.SOON).until(() -> {

@@ -9,7 +9,10 @@ import io.reprise.broker.model.topic.TopicName;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Direct retained messages that are large: their content goes ahead of the entry that makes them snapshots [LOG.md L3, L4]. */
+/**
+ * Tests large retained direct messages. Their content is uploaded before the entry that makes them snapshots [LOG.md
+ * L3, L4].
+ */
 class LargeDirectSnapshotTest {
     private TestVpn vpn = TestVpn.start();
 

@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Live subscribers of a whole engine: what is committed, promoted, demoted and recovered reaches them as it should [spec 1.5, 3]. */
+/** Tests that live subscribers on a complete engine receive committed, promoted, demoted and recovered messages. */
 class LiveEngineTest {
     private static final String IBM = "/Stocks/NYSE/IBM";
 
@@ -40,7 +40,7 @@ class LiveEngineTest {
         vpn.close();
     }
 
-    /** A subscriber that waits for what it expects. */
+    /** A subscriber that blocks until its next event arrives. */
     private final class Subscriber {
         private final Semaphore ready = new Semaphore(0);
         private final LiveSubscription stream;
@@ -73,7 +73,7 @@ class LiveEngineTest {
             }
         }
 
-        /** The texts of so many messages, each with its type and number. */
+        /** Waits for the given number of messages, and returns the type, text and sequence number of each. */
         List<String> next(int messages) {
             List<String> texts = new ArrayList<>();
             while (texts.size() < messages) {
@@ -184,7 +184,7 @@ class LiveEngineTest {
                         "direct NON_PERSISTENT", "non-persistent NON_PERSISTENT", "persistent PERSISTENT");
     }
 
-    /** No endpoint and no history wants its content: subscribers do. */
+    /** Neither an endpoint nor the history needs the body. Only the subscriber does. */
     @Test
     void whatIsKeptForNobodyReachesWhoIsThere() {
         vpn.withoutHistory();

@@ -28,7 +28,10 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Direct publishers flood what endpoints attract, beside guaranteed ones: everything is accounted for [spec 1.5]. */
+/**
+ * Floods a queue with direct messages while guaranteed ones are published. Every message must be stored or counted as
+ * discarded.
+ */
 class PromotionRaceTest {
     private static final int PUBLISHERS = 4;
     private static final int MESSAGES = 4_000;
@@ -67,7 +70,7 @@ class PromotionRaceTest {
         assertOrder();
     }
 
-    /** Found: it waited for whatever came next, as the committer rested and was not told. */
+    /** A promotion must wake the idle committer, rather than wait for the next operation. */
     @Test
     void whatComesJustBehindAGuaranteedMessageIsStoredThoughNothingFollows() {
         vpn.createQueue("p", "p");
@@ -88,7 +91,7 @@ class PromotionRaceTest {
         }
     }
 
-    /** Returns when all is decided; how many direct ones there were. */
+    /** Waits until every message is stored or discarded, and returns the number of direct messages. */
     private int flood() throws Exception {
         vpn.createQueue("q", "flood/>");
         List<Callable<Integer>> work = new ArrayList<>();
@@ -134,7 +137,7 @@ class PromotionRaceTest {
         return 0;
     }
 
-    /** What each publisher sent comes in its order. */
+    /** Checks that each publisher's messages arrive in order. */
     private void assertOrder() {
         Map<String, Integer> last = new HashMap<>();
         DeliverySession session = vpn.consume("q");

@@ -23,7 +23,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Browsing shows what is on an endpoint in the order of delivery and changes nothing [spec 4.3]. */
+/** Tests that browsing returns an endpoint's messages in delivery order and changes nothing. */
 class BrowseTest {
     private TestVpn broker = TestVpn.start();
 

@@ -30,13 +30,19 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The move to the dead message queue is one entry: whatever happens to it, the message is in one place [spec 4.3, LOG.md L2, L13]. */
+/**
+ * A move to the dead message queue is one log entry, so the message is on exactly one queue after any fault [LOG.md L2,
+ * L13].
+ */
 @Timeout(120)
 class DeadLetterCrashTest {
     private static final String DEAD_MESSAGES = "#DEAD_MSG_QUEUE";
     private static final Duration SOON = Duration.ofSeconds(20);
 
-    /** A move's entry names the queue its message died on, and no other entry does: the proxy finds it by this. */
+    /**
+     * Only the entry of a move contains the name of the source queue, so the proxy uses the name to recognise that
+     * entry.
+     */
     private static final String QUEUE = "where-it-died";
 
     private final MariaDbServer server = MariaDbServer.shared();
@@ -88,7 +94,7 @@ class DeadLetterCrashTest {
         killWhileMoving(Fault.HOLD_REQUEST);
 
         try (TestBroker broker = open()) {
-            // What the killed one had sent comes only now: its slot is taken.
+            // The killed broker's insert arrives only now, when its commit number is already taken.
             proxy.letGo();
             assertThat(texts(broker, QUEUE)).containsExactly("m", "next");
             assertThat(texts(broker, DEAD_MESSAGES)).isEmpty();
@@ -96,7 +102,7 @@ class DeadLetterCrashTest {
             DeliverySession session = broker.consume(QUEUE);
             Delivery first = next(session);
             if (TestVpn.text(first).equals("m")) {
-                // Its mark was not on disk: the attempt is made again.
+                // The delivery mark was not stored, so the attempt is repeated.
                 session.release(first);
                 Awaitility.await()
                         .atMost(SOON)

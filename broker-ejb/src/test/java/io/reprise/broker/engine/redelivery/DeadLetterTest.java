@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** When a message is delivered no more, and where it goes then [spec 4.3]. */
+/** Tests when a message stops being redelivered, and where it is moved. */
 class DeadLetterTest {
     private static final String DMQ = "#DEAD_MSG_QUEUE";
 
@@ -323,7 +323,6 @@ class DeadLetterTest {
         assertThat(broker.figures("q").heldMsgCount()).isZero();
     }
 
-    /** Found: it died of none. */
     @Test
     void anAttemptThatTheDatabaseRefusedIsAmongThoseItDiedOf() {
         createQueue(1);
@@ -340,7 +339,6 @@ class DeadLetterTest {
                 .isEqualTo(1);
     }
 
-    /** Found: a purge left what was held. */
     @Test
     void aPurgeTakesWhatIsHeldToo() {
         createQueue(1);
@@ -387,7 +385,6 @@ class DeadLetterTest {
         assertThat(nextText(broker.consume(DMQ))).isEqualTo("m");
     }
 
-    /** Found: it took the place of the newer value. */
     @Test
     void aRetriedMessageDoesNotReplaceANewerLastValue() {
         createQueue(1);

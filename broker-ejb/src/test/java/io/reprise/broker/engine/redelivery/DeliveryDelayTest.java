@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Messages that wait before they are first delivered: by their sender's word, by their endpoint's [spec 1.4]. */
+/** Tests delays before the first delivery, set by the sender or by the endpoint. */
 class DeliveryDelayTest {
     private static final BranchId BRANCH = new BranchId(1, new byte[] {1}, new byte[] {2});
 
@@ -96,7 +96,6 @@ class DeliveryDelayTest {
         assertThat(broker.spooled("q")).isZero();
     }
 
-    /** A session that waits is not even woken for it. */
     @Test
     void aWaitingSessionGetsItWhenItsTimeComesAndNotBefore() throws Exception {
         broker.createQueue("q", delayed(3), "q");
@@ -142,7 +141,7 @@ class DeliveryDelayTest {
         assertThat(broker.figures("q").delayedMsgCount()).isZero();
     }
 
-    /** The delivery time its sender gave stands since the send; the endpoint's delay counts from when the branch commits. */
+    /** The sender's delivery time is fixed at the send. The endpoint's delay starts when the branch commits. */
     @ParameterizedTest
     @CsvSource({"0, 4000", "3, 6000"})
     void aPreparedMessageWaitsFromItsSendAndFromItsCommit(long endpointSeconds, long dueMillis) {

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** L19: expiry and purge are proposals of at most 1,000 messages an entry, with their sizes. */
+/** L19: expiry and purge remove at most 1,000 messages per entry, and record their sizes. */
 class L19BoundedRemovalTest {
     private static final int MESSAGES = 2_500;
 

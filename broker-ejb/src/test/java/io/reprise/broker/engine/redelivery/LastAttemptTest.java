@@ -16,7 +16,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** After a crash, a message's last allowed attempt runs alone, so that a neighbour's crash cannot use it up. */
+/**
+ * After a crash, a message's last allowed attempt runs alone, so that a crash caused by another message cannot use it
+ * up.
+ */
 class LastAttemptTest {
     @AutoClose
     private final TestVpn broker = TestVpn.start();

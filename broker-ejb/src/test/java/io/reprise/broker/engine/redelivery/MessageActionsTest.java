@@ -38,7 +38,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What an administrator sees of messages and does to them [spec 4.3, 5.1]. */
+/** Tests how administrators list, copy, retry, delete and dead-letter messages. */
 class MessageActionsTest {
     private static final String DMQ = "#DEAD_MSG_QUEUE";
 
@@ -79,7 +79,7 @@ class MessageActionsTest {
                 .build());
     }
 
-    /** Lets everything on the queue fail once. */
+    /** Fails the deliveries of the queue until it has no deliverable message. */
     private void failAll(String queue) {
         DeliverySession session = broker.consume(queue);
         Delivery delivery = session.receive(NOW);
@@ -284,7 +284,7 @@ class MessageActionsTest {
         assertThat(broker.spooled("q")).isZero();
     }
 
-    /** Who says so himself is not believed: where a message died is not in the message. */
+    /** Dead-letter metadata is stored outside the message, so a sender cannot forge it with properties. */
     @Test
     void oneWhoseSenderSaysThatItDiedDidNot() {
         broker.createQueue("q", onceOnly(), "q");

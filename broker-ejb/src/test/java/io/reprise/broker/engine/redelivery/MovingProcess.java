@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/** A broker in a process of its own, to be killed while it moves a message to the dead message queue. */
+/** A broker in a separate process, which a test kills while it moves a message to the dead message queue. */
 final class MovingProcess implements AutoCloseable {
     private static final String PRESENTED = "presented";
 
@@ -18,7 +18,7 @@ final class MovingProcess implements AutoCloseable {
         this.process = process;
     }
 
-    /** Returns when its consumer has the queue's first message. */
+    /** Starts the process, and returns when its consumer has received the queue's first message. */
     static MovingProcess start(String url, String user, String password, String queue) throws IOException {
         Process process = ChildJvm.start(MovingProcess.class, url, user, password, queue);
         String said = process.inputReader(StandardCharsets.UTF_8).readLine();
@@ -29,18 +29,20 @@ final class MovingProcess implements AutoCloseable {
         return new MovingProcess(process);
     }
 
-    /** Has its consumer fail: what that was the last attempt of is on its way. */
+    /**
+     * Makes the consumer fail its delivery. If that was the last attempt, the move to the dead message queue starts.
+     */
     void fail() throws IOException {
         process.outputWriter(StandardCharsets.UTF_8).append('\n').flush();
     }
 
-    /** Kills it. */
+    /** Kills the process. */
     @Override
     public void close() {
         process.destroyForcibly().onExit().join();
     }
 
-    /** Arguments: URL, user, password, queue. */
+    /** The arguments are the database's URL, user and password, and the queue name. */
     public static void main(String[] args) throws IOException {
         TestBroker broker = TestBroker.on(args[0], args[1], args[2]);
         DeliverySession session = broker.consume(args[3]);

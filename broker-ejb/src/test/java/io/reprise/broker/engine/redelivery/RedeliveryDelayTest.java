@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Failed messages that wait, and the timers that bring them back [spec 4.3]. */
+/** Tests the redelivery delay of failed messages, and the timers that end it. */
 class RedeliveryDelayTest {
     private final TestVpn broker = TestVpn.start();
 
@@ -87,7 +87,6 @@ class RedeliveryDelayTest {
         assertRedeliveredAfter(Duration.ofSeconds(7), session);
     }
 
-    /** Found: it was offered at once. */
     @Test
     void aRefusedPurgeLeavesADelayedMessageWaiting() {
         broker.publish("q", "m");
@@ -102,7 +101,7 @@ class RedeliveryDelayTest {
         assertThat(nextText(broker.consume("q"))).isEqualTo("m");
     }
 
-    /** Found: each failure left a timer behind that went off when the message did that waits longest. */
+    /** A failure must not leave behind an extra timer for the message with the longest delay. */
     @Test
     void timersDoNotPileUpBehindOneThatWaitsLong() {
         broker.publish("q", "long");

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What is to become of messages that fail, wait, die and come home, in the plainest way [spec 4.3]. */
+/** A reference model of failures, redelivery delays, dead-lettering and retries. */
 final class RedeliveryModel {
-    /** Where a message is. */
+    /** The state of a message. */
     enum Place {
-        /** On its queue, and nobody's: it may wait for its time, or be dead and held. */
+        /** On its queue and not claimed by a consumer. The message may be delayed or held. */
         FREE,
         IN_FLIGHT,
         IN_DOUBT,
@@ -19,15 +19,14 @@ final class RedeliveryModel {
         DELETED
     }
 
-    /** A queue. */
     static final class Queue {
         final String name;
         final boolean inOrder;
         final boolean delays;
         long endpointId;
-        /** Total deliveries; 0 = no limit. */
+        /** The maximum number of deliveries, or 0 for no limit. */
         int limit;
-        /** Empty: dead ones are deleted. */
+        /** The name of the dead message queue. If empty, messages are deleted instead of dead-lettered. */
         final String deadMsgQueue;
 
         boolean takesDead = true;
@@ -44,7 +43,7 @@ final class RedeliveryModel {
         }
     }
 
-    /** One copy of a message, wherever it moves. */
+    /** One copy of a message. It keeps its identity as it moves between queues. */
     static final class Copy {
         /** The limit of the consumer that prepared its acknowledgement; -1 if the queue's limit applies. */
         int preparedLimit = -1;
@@ -53,31 +52,31 @@ final class RedeliveryModel {
         final boolean eligible;
         final long ttlMillis;
         Queue queue;
-        /** 0 until it is seen there. */
+        /** The id on the current queue, or 0 until the observer has found the message there. */
         long msgId;
 
         int sizeBytes;
         long expiresMillis;
         Place place = Place.FREE;
-        /** Attempts counted, also those that the database refused. */
+        /** The counted attempts, including those that could not be stored. */
         int attempts;
 
         int attemptsOnDisk;
         int markOnDisk;
         long dueOnDisk;
-        /** Until when it waits in memory. */
+        /** The end of the redelivery delay as kept in memory. */
         long waitsUntilMillis;
 
-        /** The failed attempt that was its last; 0 if it has more. */
+        /** The number of the last attempt if the message is to be dead-lettered, otherwise 0. */
         int diesAfter;
 
-        /** Its consumer wanted no more of them. */
+        /** Whether a consumer rejected the message. */
         boolean rejected;
 
         boolean suspect;
         boolean dead;
 
-        /** The queues that it was dead-lettered from, the first at index 0. */
+        /** The ids of the queues that the message was dead-lettered from, oldest first. */
         final List<Long> homeIds = new ArrayList<>();
 
         @Nullable
@@ -99,7 +98,7 @@ final class RedeliveryModel {
             return expiresMillis != 0 && expiresMillis <= nowMillis;
         }
 
-        /** It is on a queue as new. */
+        /** Puts the message on a queue with its delivery state reset. */
         private void comesTo(Queue to, long expires) {
             queue = to;
             msgId = 0;
@@ -142,7 +141,7 @@ final class RedeliveryModel {
         return on(queue).stream().filter(copy -> copy.place == place).count();
     }
 
-    // ---- death ----
+    // ---- dead-lettering ----
 
     static boolean isExhausted(int limit, int attempts) {
         return limit > 0 && attempts >= limit;
@@ -154,7 +153,10 @@ final class RedeliveryModel {
         return target != null && target.exists ? target : null;
     }
 
-    /** Whether it is deleted when it dies. Nobody here respects ineligibility, so that only counts without a target. */
+    /**
+     * Returns whether the message is deleted instead of dead-lettered. No queue in the model respects {@code
+     * dmqEligible}, so the flag matters only if the target is missing.
+     */
     boolean isDeletedByDeath(Copy copy) {
         return copy.queue.deadMsgQueue.isEmpty() || !copy.eligible && target(copy) == null;
     }
@@ -164,7 +166,7 @@ final class RedeliveryModel {
         return target.takesDead && used + copy.sizeBytes <= target.maxBytes;
     }
 
-    /** Whether it leaves its queue if it dies now; else it is held. */
+    /** Returns whether dead-lettering would remove the message from its queue now. Otherwise it would be held. */
     boolean leavesByDeath(Copy copy) {
         Queue target = target(copy);
         return isDeletedByDeath(copy) || target != null && target != copy.queue && hasRoom(target, copy);
@@ -177,7 +179,7 @@ final class RedeliveryModel {
         copy.comesTo(to, 0);
     }
 
-    /** Goes home, if that is still there; whether it did. */
+    /** Moves the message back to its most recent source that still exists, and returns whether it moved. */
     boolean retry(Copy copy, long nowMillis) {
         for (int i = copy.homeIds.size() - 1; i >= 0; i--) {
             for (Queue home : queues.values()) {
@@ -197,7 +199,9 @@ final class RedeliveryModel {
 
     // ---- deliveries ----
 
-    /** @param marked whether it is marked on disk at once */
+    /**
+     * @param marked whether the delivery is marked in the log immediately
+     */
     static void presented(Copy copy, boolean marked) {
         copy.place = Place.IN_FLIGHT;
         copy.markOnDisk = marked || copy.attempts > 0 || copy.suspect ? copy.attempts + 1 : 0;
@@ -209,7 +213,9 @@ final class RedeliveryModel {
         copy.waitsUntilMillis = 0;
     }
 
-    /** @param dueMillis until when it waits; 0 = it doesn't */
+    /**
+     * @param dueMillis the end of the redelivery delay, or 0 for none
+     */
     static void counted(Copy copy, int attempts, long dueMillis) {
         copy.place = Place.FREE;
         copy.attempts = Math.max(copy.attempts, attempts);
@@ -219,7 +225,7 @@ final class RedeliveryModel {
         copy.waitsUntilMillis = dueMillis;
     }
 
-    /** The database refused to count it. */
+    /** Counts an attempt that could not be stored. */
     static void countedInMemory(Copy copy) {
         copy.place = Place.FREE;
         copy.attempts++;
@@ -231,7 +237,7 @@ final class RedeliveryModel {
         copy.waitsUntilMillis = 0;
     }
 
-    /** The broker's memory is gone; what is marked counts, but for what a branch has. */
+    /** Applies a restart. Marked deliveries count as attempts, unless they are in a prepared branch. */
     void forgetMemory() {
         for (Copy copy : copies) {
             copy.preparedLimit = -1;

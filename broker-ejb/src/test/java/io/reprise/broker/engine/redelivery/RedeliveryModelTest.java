@@ -7,8 +7,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Counts, flags and places of messages against a model, step by random step: failures, limits, delays, dead message queues,
- * retries, branches, crashes [spec 4.3]. A failure names its seed. A longer run: {@code -Dcampaign.redelivery=100000}.
+ * Compares the count, flags and location of every message with a model, over random steps: failures, limits, delays,
+ * dead-lettering, retries, XA branches and crashes. A failure reports its seed. For a longer run, set {@code
+ * -Dcampaign.redelivery=100000}.
  */
 class RedeliveryModelTest {
     private static final int STEPS = 1_000;

@@ -24,20 +24,21 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds what is on disk of every queue against the model, message by message: where it is, its count, its mark, its wait. When a
- * dead message is found to be dead is the engine's to choose; that it was, and where it went then, is checked.
+ * Compares the stored state of every message with the model: its queue, attempt count, delivery mark and delay. The
+ * engine may choose when to dead-letter a message. This class checks only that the move was allowed and went to the
+ * right queue.
  */
 final class RedeliveryObserver {
     private final RedeliveryModel model;
     private final Predicate<Copy> doomed;
     private final Predicate<Copy> mayHaveDied;
 
-    /** What is on disk of one message on one queue. */
+    /** The stored state of one message on one queue. */
     private record Stored(int attempts, int presented, long dueMillis) {}
 
     /**
-     * @param doomed whether a message is dead as soon as somebody looks
-     * @param mayHaveDied whether it can have gone anywhere then
+     * @param dueForDeadLettering whether the engine may dead-letter a message the next time it examines it
+     * @param removable whether the message can then be moved or deleted
      */
     RedeliveryObserver(RedeliveryModel model, Predicate<Copy> doomed, Predicate<Copy> mayHaveDied) {
         this.model = model;
@@ -103,7 +104,7 @@ final class RedeliveryObserver {
                 .isEqualTo(new Stored(copy.attemptsOnDisk, copy.markOnDisk, copy.dueOnDisk));
     }
 
-    /** An id that was not there before: of a message just sent, retried, or dead. */
+    /** Matches a new message id with the model's copy, which was just published, retried or dead-lettered. */
     private void identify(TestVpn broker, Queue queue, long msgId, List<Copy> left) {
         StoredContent content = Objects.requireNonNull(broker.core().reader().read(msgId), "its body is gone");
         Message message = MessageCodec.decode(content.content());
@@ -159,7 +160,7 @@ final class RedeliveryObserver {
         }
     }
 
-    /** Whatever was sent is somewhere, or it went a known way. */
+    /** Checks that every sent message is queued, acknowledged or deleted. */
     void assertBalanced(TestVpn broker) {
         long spooled = model.queues.values().stream()
                 .filter(queue -> queue.exists)
@@ -174,7 +175,7 @@ final class RedeliveryObserver {
         assertThat(spooled + acknowledged + deleted).as("what was sent").isEqualTo(model.copies.size());
     }
 
-    /** Up to where messages of each queue are suspect. */
+    /** Returns the highest suspect message id of each queue. */
     Map<Queue, Long> suspects(TestVpn broker) {
         return broker.core().atBoundary(state -> {
             Map<Queue, Long> result = new HashMap<>();
@@ -186,7 +187,7 @@ final class RedeliveryObserver {
         });
     }
 
-    /** After a crash: who is suspect. */
+    /** Copies the suspect flags from the engine to the model after a crash. */
     void readSuspects(TestVpn broker) {
         Map<Queue, Long> suspects = suspects(broker);
         model.copies.stream()

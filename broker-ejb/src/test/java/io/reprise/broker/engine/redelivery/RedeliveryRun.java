@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** One random run of {@link RedeliveryModelTest}: the steps. */
+/** The steps of one random run of {@link RedeliveryModelTest}. */
 final class RedeliveryRun extends RedeliveryWorld {
     RedeliveryRun(long seed) {
         super(seed);
@@ -129,7 +129,10 @@ final class RedeliveryRun extends RedeliveryWorld {
         broker.awaitCommitter();
     }
 
-    /** Another session holds a message, and a suspect is at its last attempt for some consumer of the queue. */
+    /**
+     * Returns whether the consumer may have to wait, because another session has a delivery and a suspect message is at
+     * its last attempt for some consumer of the queue.
+     */
     private boolean mayWaitForASoloAttempt(Consumer consumer) {
         List<Consumer> ofQueue =
                 consumers.stream().filter(each -> each.queue == consumer.queue).toList();
@@ -165,7 +168,9 @@ final class RedeliveryRun extends RedeliveryWorld {
         consumer.hands.add(new InHand(delivery, consumer, consumer.session, copy));
     }
 
-    /** @param rejecting whether no further attempt is wanted */
+    /**
+     * @param rejecting whether to reject the message instead of failing the attempt
+     */
     private void release(boolean rejecting) {
         Consumer consumer = any(consumers);
         if (consumer.hands.isEmpty()) {
@@ -278,7 +283,10 @@ final class RedeliveryRun extends RedeliveryWorld {
         recover();
     }
 
-    /** All but one fail before, one by one: where there is little room it matters who dies first. */
+    /**
+     * First fails all deliveries but one in turn, because the order of dead-lettering matters when the target is nearly
+     * full.
+     */
     private void closeSession(Consumer consumer) {
         List<InHand> own = consumer.hands.stream()
                 .filter(held -> held.session() == consumer.session)
@@ -298,7 +306,7 @@ final class RedeliveryRun extends RedeliveryWorld {
         consumer.session = consumer.flow.openSession();
     }
 
-    /** What it has in its hands may still be settled. */
+    /** Closes the flow and binds again. The old flow's deliveries can still be settled. */
     private void closeFlow(Consumer consumer) {
         consumer.flow.close();
         consumer.bind();
@@ -311,7 +319,7 @@ final class RedeliveryRun extends RedeliveryWorld {
         }
     }
 
-    /** An administrator says that what is on a queue need not wait. */
+    /** Ends the redelivery delays on a queue, as an administrator would. */
     private void releaseDelayed(Queue queue) {
         VpnCore core = broker.core();
         EndpointDispatch dispatch = Objects.requireNonNull(core.dispatch().endpoint(queue.endpointId));
@@ -388,7 +396,7 @@ final class RedeliveryRun extends RedeliveryWorld {
         broker.change(queue.name, EndpointAttributes.MAX_REDELIVERY, (long) queue.limit);
     }
 
-    /** A dead message queue takes nothing more, or again; or it goes, or is there again. */
+    /** Toggles the ingress of a dead message queue, or deletes or recreates one. */
     private void changeTarget() {
         Queue queue = deadMessageQueues.get(1 + random.nextInt(3));
         if (!queue.name.equals("gone")) {
@@ -419,7 +427,10 @@ final class RedeliveryRun extends RedeliveryWorld {
         }
     }
 
-    /** Everybody takes all there is and gives it back: what is dead has left, or is held as it can't. */
+    /**
+     * Lets every consumer receive and return all deliverable messages. Afterwards, each exhausted or expired message
+     * must have left its queue, or be held because it cannot.
+     */
     private void quietPoint() {
         fate = Fate.NORMAL;
         consumers.forEach(this::returnAll);
@@ -450,7 +461,7 @@ final class RedeliveryRun extends RedeliveryWorld {
         for (Copy copy : model.on(queue)) {
             boolean waits = copy.waitsUntilMillis > now();
             if (doomed(copy) && waits && copy.isExpired(now())) {
-                held++; // it may be held before its time, which its death doesn't wait for
+                held++; // an expired message may be held before its delay ends
             }
             if (doomed(copy) && !waits) {
                 held++;

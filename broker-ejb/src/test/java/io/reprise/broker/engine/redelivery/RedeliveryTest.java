@@ -29,10 +29,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What counts as an attempt, and what comes again [spec 4.3]. */
+/** Tests which deliveries count as attempts, and when a message is redelivered. */
 class RedeliveryTest {
     private static final BranchId BRANCH = new BranchId(1, new byte[] {1}, new byte[] {2});
-    /** A caller waits for a second. */
+    /** Makes callers time out after one second. */
     private static final UnaryOperator<TestSettings> GIVES_UP_SOON =
             settings -> settings.withPublishTimeout(Duration.ofSeconds(1));
 
@@ -206,8 +206,8 @@ class RedeliveryTest {
     }
 
     /**
-     * Found: a release overtook the unit it was for, as publishes have a lane of their own; the message came again though its
-     * acknowledgement was stored.
+     * Settlements are served before publishes. A failure must still not overtake an earlier unit that publishes and
+     * acknowledges, or the acknowledged message would be redelivered.
      */
     @Test
     void aReleaseNeverOvertakesTheUnitThatAcknowledges() throws Exception {
@@ -219,7 +219,7 @@ class RedeliveryTest {
         PendingOutcome blocker = broker.vpn.submit(WorkUnit.publishing(message("elsewhere", "x")));
         gate.awaitReached();
         for (int i = 0; i < 6; i++) {
-            // So much that the unit has to wait for the entry after the next.
+            // Fills the next entry, so that the unit has to wait for the one after it.
             assertThat(broker.vpn.submit(WorkUnit.publishing(message("elsewhere", "x".repeat(250_000)))))
                     .isNotNull();
         }
@@ -257,7 +257,6 @@ class RedeliveryTest {
         assertThat(next(broker.consume("q")).deliveryCount()).isEqualTo(2);
     }
 
-    /** Found: a message whose count could not be stored was in nobody's hand and nobody's reach. */
     @Test
     void aFailedAttemptThatCantBeStoredIsOfferedAgainAndItsCountIsNotLost() {
         broker.publish("q", "m");
@@ -344,7 +343,9 @@ class RedeliveryTest {
         assertThat(broker.spooled("q")).isEqualTo(1);
     }
 
-    /** Found: a purge that gave up waiting made free again what was removed a moment later, or had been. */
+    /**
+     * A purge that times out must not make its messages deliverable again, because their removal may still be stored.
+     */
     @Test
     void aPurgeOfUnknownOutcomeBringsNothingBackThatIsRemoved() throws Exception {
         broker.close();
@@ -428,7 +429,7 @@ class RedeliveryTest {
         assertThat(nextText(broker.consume("q"))).isEqualTo("m");
     }
 
-    /** Found: a session closed while it read a message was handed it, and nobody had it then. */
+    /** Otherwise the message would stay in flight on a closed session. */
     @Test
     void closedWhileItReadsAMessageItIsNotGivenItAndTheMessageReturnsUncounted() throws Exception {
         broker.close();

@@ -34,8 +34,8 @@ import java.util.Random;
 import java.util.function.Supplier;
 
 /**
- * What a random run of {@link RedeliveryModelTest} plays with: the engine and its model, queues and consumers, and what may befall
- * the broker. By one thread.
+ * The state of a random run of {@link RedeliveryModelTest}: the engine, its model, the queues and consumers, and the
+ * faults that can be injected. Used by one thread.
  */
 abstract class RedeliveryWorld implements AutoCloseable {
     private static final int EVENTS_SHOWN = 60;
@@ -45,7 +45,9 @@ abstract class RedeliveryWorld implements AutoCloseable {
     static final String BOTH = "both";
 
     final Random random;
-    /** Whether every delivery is marked on disk as soon as it is made, or none that need not be. */
+    /**
+     * Whether every delivery is marked in the log immediately. Otherwise, only failed and suspect messages are marked.
+     */
     final boolean marking;
 
     TestVpn broker;
@@ -59,7 +61,7 @@ abstract class RedeliveryWorld implements AutoCloseable {
     int made;
     Fate fate = Fate.NORMAL;
 
-    /** What becomes of the next entry. */
+    /** The fault to inject into the next append. */
     enum Fate {
         NORMAL,
         REFUSED,
@@ -75,12 +77,12 @@ abstract class RedeliveryWorld implements AutoCloseable {
         }
     }
 
-    /** What a consumer has in its hands. */
+    /** A delivery that a consumer has not settled yet. */
     record InHand(Delivery delivery, Consumer of, DeliverySession session, Copy copy) {}
 
     final class Consumer {
         final Queue queue;
-        /** Its own limit; -1 for the queue's. */
+        /** The consumer's delivery limit, or -1 to use the queue's. */
         final int ownLimit;
 
         final List<InHand> hands = new ArrayList<>();
@@ -188,7 +190,7 @@ abstract class RedeliveryWorld implements AutoCloseable {
         return broker.clock.millis();
     }
 
-    /** Whether the next of its queue's consumers may find it dead, or the sweeper. */
+    /** Returns whether the sweeper or a consumer of its queue may dead-letter the message when it next examines it. */
     boolean doomed(Copy copy) {
         return copy.place == Place.FREE
                 && (copy.diesAfter > 0
@@ -202,7 +204,7 @@ abstract class RedeliveryWorld implements AutoCloseable {
         return model.isDeletedByDeath(copy) || model.target(copy) != null;
     }
 
-    /** Its attempt failed, and that is on disk; whether it has died of it and left its queue. */
+    /** Records a stored failure, and returns whether the message therefore leaves its queue. */
     boolean failed(Consumer consumer, Copy copy, boolean rejected) {
         int failures = copy.attempts + 1;
         boolean exhausted = RedeliveryModel.isExhausted(consumer.limit(), failures);
@@ -271,7 +273,7 @@ abstract class RedeliveryWorld implements AutoCloseable {
         CommitOutcome outcome = step.get();
         happened("done under " + fate + ": " + outcome);
         if (!broker.script.playsNormally()) {
-            // Nothing was written that could have had that fate.
+            // The step wrote nothing, so the fault was not injected.
             broker.script.playNormally();
             fate = Fate.NORMAL;
         }
@@ -285,14 +287,14 @@ abstract class RedeliveryWorld implements AutoCloseable {
         }
     }
 
-    /** As kill -9 between two entries. */
+    /** Simulates {@code kill -9} between two entries. */
     void crash() {
         fate = Fate.CUT_OFF_BEFORE;
         underFate(() -> broker.vpn.commit(WorkUnit.publishing(TestVpn.message("nobody's", "x"))));
         recover();
     }
 
-    /** A stop that waits for nobody. */
+    /** Restarts without draining the deliveries in progress. */
     void restart() {
         broker = broker.restarted();
         lostMemory();

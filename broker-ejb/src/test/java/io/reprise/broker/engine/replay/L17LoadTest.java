@@ -23,8 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * L17 under load: publishers, transactions, a consumer and the duties at once, on a log that turns over many times. After each entry the
- * committer itself asserts that the log is within its quota; a failed assertion would end its epoch.
+ * L17 under load: publishers, XA transactions, a consumer and the background tasks run concurrently while the replay
+ * log turns over many times. The committer asserts after each entry that the log is within its quota, and a failed
+ * assertion would end its epoch.
  */
 @Timeout(120)
 class L17LoadTest {
@@ -82,7 +83,7 @@ class L17LoadTest {
         return most;
     }
 
-    /** A tenth of the publishes is in branches. */
+    /** Publishes in XA branches, a fifth as many messages as each publisher. Returns the highest log usage seen. */
     private long branches(Random random) {
         long most = 0;
         for (int i = 0; i < MESSAGES / 5; i++) {

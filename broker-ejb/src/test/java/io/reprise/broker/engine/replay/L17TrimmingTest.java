@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** L17: where a publish would make the replay log too full, the oldest entries leave it in that very entry. */
+/** L17: the entry that would take the replay log past its threshold also trims the oldest entries. */
 @Timeout(60)
 class L17TrimmingTest {
     private static final BranchId BRANCH = new BranchId(7, new byte[] {1}, new byte[] {2});
@@ -50,7 +50,7 @@ class L17TrimmingTest {
         return new LogOf(broker);
     }
 
-    /** A message that counts so many bytes in the log. */
+    /** Returns a message that takes {@code sizeBytes} in the replay log. */
     private static Message sized(int sizeBytes, String... publisher) {
         var builder = Message.to(TopicName.of("t"));
         if (publisher.length > 0) {
@@ -122,7 +122,7 @@ class L17TrimmingTest {
         }
         assertThat(log().ids()).hasSize(90);
 
-        // The one with which the committer was held is the oldest, then come the forty.
+        // The oldest entry has the message that blocked the committer. The entry with the forty messages is next.
         publish(10_000).orThrow();
         assertThat(log().ids()).hasSize(90);
         publish(10_000).orThrow();
@@ -160,7 +160,7 @@ class L17TrimmingTest {
         assertThat(log().usageBytes()).isEqualTo(1_000_000);
     }
 
-    /** The room that it wants is taken by the entry itself, which can't be trimmed before it is on disk. */
+    /** The space that a publish needs is taken by the current entry, which cannot be trimmed before it is stored. */
     @Test
     void l17_whatHasNoRoomBesideItsOwnEntryTakesTheNext() {
         log().create(1);
@@ -239,7 +239,6 @@ class L17TrimmingTest {
         assertThat(broker.vpn.preparedBranches()).isEmpty();
     }
 
-    /** L26 */
     @Test
     void l26_whatABranchWillLogHasItsRoomAndOthersWaitForItsEnd() throws Exception {
         log().create(1);

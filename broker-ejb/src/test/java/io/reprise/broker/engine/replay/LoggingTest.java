@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What the replay log takes, and what not [spec 2.1]. */
+/** Tests which messages the replay log stores; see docs/replay.md. */
 class LoggingTest {
     private static final BranchId BRANCH = new BranchId(7, new byte[] {1}, new byte[] {2});
 
@@ -151,7 +151,7 @@ class LoggingTest {
         assertThat(log().slots()).isEmpty();
     }
 
-    /** Of many filters a table is made; it must say the same. */
+    /** Many filters are compiled into a lookup table, which must give the same results. */
     @Test
     void manyFiltersWithExceptionsSayTheSameAsFew() {
         log().create(1);
@@ -168,7 +168,7 @@ class LoggingTest {
         assertThat(log().topics()).endsWith("a/8/x");
     }
 
-    /** L13: what dies is moved under an id of its own, and is in no log. */
+    /** L13: a dead-lettered message gets a new id, but is not logged a second time. */
     @Test
     void l13_takesNoDeadMessageAgain() {
         log().create(1);
@@ -183,7 +183,7 @@ class LoggingTest {
         assertThat(log().texts()).containsExactly("poison");
     }
 
-    /** L26: nothing before the commit, and then in commit order. */
+    /** L26: the messages of a branch are logged only at its commit, in commit order. */
     @Test
     void l26_takesABranchWhenItIsCommitted() {
         log().create(1);
@@ -218,7 +218,10 @@ class LoggingTest {
         assertThat(log().usageBytes()).isZero();
     }
 
-    /** L16: what the log holds stays when nobody else needs it, whatever is rewritten and deleted around it. */
+    /**
+     * L16: logged messages remain when no endpoint needs them, even if their entries are compacted and others are
+     * deleted.
+     */
     @Test
     void l16_keepsItsMessagesThroughAcknowledgingCompactingAndReclaiming() {
         broker.withoutHistory();

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What spec 2.4 says of one endpoint and its replays, told in plain maps: the model that {@link ReplayModelRun} holds the engine to. */
+/**
+ * A reference model of one endpoint and its replays, built on plain maps. {@link ReplayModelRun} compares the engine
+ * with it.
+ */
 final class NaiveEndpoint {
     final EndpointKind kind;
     final String name;
@@ -22,7 +25,7 @@ final class NaiveEndpoint {
     final boolean byPriority;
     final boolean lastValue;
     final int maxUnacked;
-    /** Whether nothing is sent ahead to its sessions. */
+    /** Whether prefetch is disabled. */
     final boolean onDemand;
 
     long endpointId;
@@ -58,22 +61,22 @@ final class NaiveEndpoint {
         this.onDemand = onDemand;
     }
 
-    /** A message as it is in the log. */
+    /** A message in the replay log. */
     record Logged(
             long msgId, String topic, String text, int priority, long ttlMillis, long spooledMillis, int sizeBytes) {}
 
-    /** One on an endpoint. */
+    /** A message on an endpoint. */
     static final class Item {
         final Logged message;
         final boolean copy;
-        /** 0 = never. */
+        /** The expiration time, or 0 if the message never expires. */
         final long expirationMillis;
 
-        /** Attempts counted: at least, and at most. */
+        /** The lower and upper bounds of the number of counted attempts. */
         int least;
 
         int most;
-        /** The attempt that was begun and not settled; 0 = none. */
+        /** The number of the attempt in progress, or 0 if there is none. */
         int presented;
 
         @Nullable
@@ -96,7 +99,7 @@ final class NaiveEndpoint {
             return hand == null && branch == null && !isExpired(nowMillis);
         }
 
-        /** Whoever has it has nothing any more. */
+        /** Marks the current delivery, if any, as settled without its consumer. */
         void taken() {
             if (hand != null) {
                 hand.settled = true;
@@ -104,7 +107,7 @@ final class NaiveEndpoint {
             }
         }
 
-        /** An attempt was counted. */
+        /** Sets the exact number of counted attempts, and ends the attempt in progress. */
         void counted(int attempts) {
             least = attempts;
             most = attempts;
@@ -120,14 +123,14 @@ final class NaiveEndpoint {
         }
     }
 
-    /** What a consumer has. */
+    /** A delivery that a consumer has received. */
     static final class Hand {
         final Delivery delivery;
         final DeliverySession session;
         final Object flow;
         final NaiveEndpoint on;
         final Item item;
-        /** Somebody else has settled it. */
+        /** Whether the message was removed without this consumer settling it. */
         boolean settled;
 
         Hand(Delivery delivery, DeliverySession session, Object flow, NaiveEndpoint on, Item item) {
@@ -138,7 +141,7 @@ final class NaiveEndpoint {
             this.item = item;
         }
 
-        /** Whether the message is its own, and was not taken from it by a replay's start or end. */
+        /** Returns whether this delivery is still valid. The start or end of a replay voids it. */
         boolean isCurrent() {
             return item.hand == this;
         }
@@ -152,7 +155,7 @@ final class NaiveEndpoint {
     /** Deliveries in prepared transactions whose sessions are open. */
     final List<Hand> prepared = new ArrayList<>();
 
-    /** Whether another flow has a delivery that has not ended, for which a consumer of an exclusive endpoint waits. */
+    /** Returns whether another flow has an unfinished delivery. A consumer of an exclusive endpoint waits for that. */
     boolean isRunningElsewhere(Object flow) {
         return live.values().stream().anyMatch(item -> item.hand != null && item.hand.flow != flow)
                 || prepared.stream().anyMatch(hand -> hand.flow != flow && has(hand.item));
@@ -179,7 +182,7 @@ final class NaiveEndpoint {
                                 : topic.equals(filter));
     }
 
-    /** Those of the log that a replay of this range brings. */
+    /** Returns the logged messages that a replay of the given range delivers. */
     List<Logged> range(List<Logged> log, long from, long through) {
         return log.stream()
                 .filter(each -> each.msgId() > from && each.msgId() <= through && replays(each.topic()))
@@ -198,7 +201,7 @@ final class NaiveEndpoint {
         return order().compare(one, other) < 0;
     }
 
-    /** What may be delivered next, in order. */
+    /** Returns the deliverable messages in delivery order. */
     List<Item> deliverable(long nowMillis) {
         return live.values().stream()
                 .filter(item -> item.isFree(nowMillis))
@@ -210,7 +213,7 @@ final class NaiveEndpoint {
         return live.values().stream().filter(item -> item.copy).count();
     }
 
-    // ---- what happens ----
+    // ---- state transitions ----
 
     void place(Logged message, long expirationMillis) {
         TreeMap<Long, Item> to = state.holdsBack() ? heldBack : live;
@@ -238,7 +241,7 @@ final class NaiveEndpoint {
         fed = 0;
     }
 
-    /** The engine has looked at the log up to there. */
+    /** Adds the copies that the engine has fed from the log, up to {@code cursor}. */
     void fed(long cursor, List<Logged> log, long nowMillis) {
         for (Logged message : range(log, cursorMsgId, cursor)) {
             if (lastValue) {
@@ -288,13 +291,13 @@ final class NaiveEndpoint {
         failures++;
     }
 
-    /** Whether the item is there, or may come back: to settle it means something. */
+    /** Returns whether the item is in the backlog or set aside, so that settling it has an effect. */
     boolean has(Item item) {
         long msgId = item.message.msgId();
         return live.get(msgId) == item || setAside.get(msgId) == item;
     }
 
-    /** It leaves for good, and with a copy its original. */
+    /** Removes the item permanently. Removing a replayed copy also removes its set-aside original. */
     void gone(Item item) {
         item.taken();
         if (live.remove(item.message.msgId(), item) && item.copy) {
@@ -303,7 +306,10 @@ final class NaiveEndpoint {
         setAside.remove(item.message.msgId(), item);
     }
 
-    /** The broker ended without a word. */
+    /**
+     * Applies a crash of the broker. {@code marked} says whether the attempts in progress are known to be marked in the
+     * log.
+     */
     void crash(boolean marked) {
         for (Map<Long, Item> items : List.of(live, setAside, heldBack)) {
             for (Item item : items.values()) {

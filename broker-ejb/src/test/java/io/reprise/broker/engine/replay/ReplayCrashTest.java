@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A broker killed in every state of a replay goes on where its log stands [spec 2.4]: nothing is skipped, what was durably acknowledged does
- * not come again, the order stays. A longer run: {@code -Dcampaign.replay.kills=50}.
+ * A broker that is killed in any state of a replay resumes from its log. No message is skipped, no durably acknowledged
+ * message is redelivered, and the order is kept. For a longer run, set {@code -Dcampaign.replay.kills=50}.
  */
 @Tag("system")
 class ReplayCrashTest {
@@ -48,7 +48,7 @@ class ReplayCrashTest {
     private final MariaDbServer server = MariaDbServer.shared();
     private final String schema = server.newDatabase();
 
-    /** One line of what the processes wrote. */
+    /** One line of the event file that the processes write. */
     private record Event(char what, int generation, long msgId, int count) {
         static Event parse(String line) {
             String[] parts = line.split(" ");
@@ -108,12 +108,15 @@ class ReplayCrashTest {
         }
     }
 
-    /** Before and after each step in turn, and at random in between; where it was. */
+    /**
+     * Runs a broker and kills it, in successive rounds before and after each step or at a random moment. Returns a
+     * description of that moment.
+     */
     private String kill(int round, Random random, Path file) throws IOException {
         Step step = Step.values()[round / 2 % Step.values().length];
         boolean after = round % 2 == 1;
         boolean startsAnew = random.nextInt(4) == 0;
-        // At a random moment: so many acknowledged before it at most.
+        // For a kill at a random moment, the maximum number of acknowledgements before it.
         int acknowledged = step == Step.NONE ? 1 + random.nextInt(PUBLISHED_BEFORE) : Integer.MAX_VALUE;
         try (ReplayingProcess process = ReplayingProcess.start(
                 server.url(schema), server.user(), server.password(), file, step, after, startsAnew)) {
@@ -148,7 +151,10 @@ class ReplayCrashTest {
         return broker.administration.replays().status(EndpointKind.QUEUE, QUEUE);
     }
 
-    /** The copies of a replay are in an even generation, what followed them live is in the next odd one. */
+    /**
+     * Checks the events. Replayed copies have an even generation, and the live messages that follow have the next odd
+     * one.
+     */
     private static void verify(List<Event> events) {
         TreeSet<Long> published = new TreeSet<>();
         events.stream().filter(event -> event.what() == 'P').forEach(event -> published.add(event.msgId()));

@@ -21,8 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A consumer still has a delivery from before a replay that began and was cancelled, so that the message is deliverable again: what it
- * does with the old one takes the message from nobody [spec 2.4, 4.3]. With every delivery marked on disk, and with none.
+ * A consumer settles a delivery from before a cancelled replay, which made the message deliverable again. Failing or
+ * returning the old delivery must not take the message from its new consumer. Each test runs with and without delivery
+ * marks.
  */
 class ReplayLateSettlementTest {
     private @Nullable TestVpn started;

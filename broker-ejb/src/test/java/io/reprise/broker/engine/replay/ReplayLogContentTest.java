@@ -30,7 +30,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The replay log as administrators see it: figures, pages, single messages, and trimming by hand [spec 2.1]. */
+/** Tests the replay log's management operations: status, paging, reading single messages and manual trimming. */
 class ReplayLogContentTest {
     private TestVpn broker = TestVpn.start();
 
@@ -188,7 +188,7 @@ class ReplayLogContentTest {
         assertThat(all()).isEmpty();
     }
 
-    /** An entry with ten messages is cut again and again, over restarts; the counts stay exact. */
+    /** Trims one entry of ten messages several times, across a restart. The counts must stay exact. */
     @Test
     void trimsPartOfAnEntryBeforeAMessage() {
         new LogOf(broker).create(1);

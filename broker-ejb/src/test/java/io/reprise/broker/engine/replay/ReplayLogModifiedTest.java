@@ -25,14 +25,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A replay log that is altered or deleted under a running replay [spec 2.1]. */
+/** Tests changing or deleting the replay log while a replay is running. */
 class ReplayLogModifiedTest {
     private static final int MESSAGES = 15;
 
     private TestVpn broker = TestVpn.start();
     private final LogOf log = new LogOf(broker);
 
-    /** Each message is 0.1 MB, and a consumer may have one of them. */
+    /** Each message is 0.1 MB, and a consumer may have one unacknowledged message. */
     @BeforeEach
     void fillTheLog() {
         log.create(2);
@@ -68,7 +68,7 @@ class ReplayLogModifiedTest {
         return Integer.parseInt(text.substring(0, text.indexOf('x')));
     }
 
-    /** The next ones, each acknowledged. */
+    /** Receives and acknowledges {@code count} messages, and returns their numbers. */
     private List<Integer> take(DeliverySession session, int count) {
         List<Integer> numbers = new ArrayList<>();
         for (int i = 0; i < count; i++) {

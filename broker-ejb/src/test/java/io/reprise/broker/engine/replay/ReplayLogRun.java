@@ -27,7 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** One life of a replay log, all from one seed, held against a list of what it should hold. */
+/**
+ * One seeded random run of {@link ReplayLogModelTest}, which compares a replay log with a list of its expected
+ * contents.
+ */
 final class ReplayLogRun {
     private static final int LARGEST_BYTES = 150_000;
     private static final List<String> TOPICS = List.of("in/a", "in/b", "out/a", "in/unwanted");
@@ -36,7 +39,7 @@ final class ReplayLogRun {
     private final Random random;
     private final List<String> events = new ArrayList<>();
     private TestVpn broker = TestVpn.start(settings -> settings.withCacheBytes(0));
-    /** What the log should hold, oldest first. */
+    /** The expected contents of the log, oldest first. */
     private final List<Expected> expected = new ArrayList<>();
 
     private final Map<BranchId, List<Integer>> prepared = new LinkedHashMap<>();
@@ -117,7 +120,7 @@ final class ReplayLogRun {
         look();
     }
 
-    /** Several in one entry. */
+    /** Publishes several messages in one entry. */
     private void publishTogether() {
         ScriptedStore.Gate gate = broker.script.hold();
         PendingOutcome first = broker.vpn.submit(WorkUnit.publishing(message()));
@@ -133,7 +136,7 @@ final class ReplayLogRun {
         look();
     }
 
-    /** So many that a block of the index fills, below which entries are rewritten and deleted. */
+    /** Publishes enough entries to help fill an index block, so that earlier entries can be compacted and deleted. */
     private void publishMany() {
         happened("publish many");
         for (int i = 0; i < 260; i++) {
@@ -238,7 +241,10 @@ final class ReplayLogRun {
         look();
     }
 
-    /** The committer fails after its entry was stored: its publisher does not know, but it is there. */
+    /**
+     * Loses the answer to a stored entry, which forces a recovery. The publisher's outcome is unknown, but the message
+     * is stored.
+     */
     private void rebuild() {
         happened("rebuild");
         broker.script.once(ScriptedStore.Script.LOSE_THE_ANSWER);
@@ -247,7 +253,7 @@ final class ReplayLogRun {
         look();
     }
 
-    /** Takes over what new entries put into the log, and takes off it what that pushes out. */
+    /** Adds the messages of new entries to the model, and trims the model accordingly. */
     private void look() {
         broker.awaitCommitter();
         for (LogEntry entry : broker.rows().log()) {
@@ -276,7 +282,10 @@ final class ReplayLogRun {
         makeRoom(Long.MAX_VALUE);
     }
 
-    /** Whole entries before one go until nine tenths of the quota are enough for what is left and what is prepared. */
+    /**
+     * Removes the oldest whole entries before {@code beforeCommitNo}, until the remaining and the prepared messages fit
+     * in nine tenths of the quota.
+     */
     private void makeRoom(long beforeCommitNo) {
         long reserved = prepared.values().stream()
                 .flatMap(List::stream)

@@ -33,9 +33,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whether an endpoint takes a message, and who is told if not [spec 1.4, 1.5]. */
+/** Tests when an endpoint accepts a message, and whether the publisher is notified of a rejection. */
 class AdmissionTest {
-    /** Body and topic of the messages here: 1,000 of them fill one megabyte. */
+    /** Together with a one-character topic, this body takes 1,000 bytes, so 1,000 messages fill one megabyte. */
     private static final String THOUSAND_BYTES = "x".repeat(999);
 
     private final TestVpn broker = TestVpn.start();
@@ -104,7 +104,7 @@ class AdmissionTest {
         assertThat(broker.figures("q").spooledBytes()).isEqualTo(1_000_000);
     }
 
-    /** Found: a consumer that puts its message back at the end of its full queue could never do so. */
+    /** A consumer must be able to move a message to the end of its full queue. */
     @Test
     void aTransactionMayFillTheRoomThatItsOwnAcknowledgementFrees() {
         broker.createQueue("q", ofOneMegabyte(), "q");
@@ -181,7 +181,7 @@ class AdmissionTest {
                 .build();
     }
 
-    /** What is on the endpoint counts, whether anybody can have it now or not. */
+    /** Every message on the endpoint counts, even if it cannot be delivered now. */
     @Test
     void whatWaitsIsHeldIsInFlightOrIsWantedByNoSelectorCountsForTheLowPriorityLimit() {
         broker.change("#DEAD_MSG_QUEUE", EndpointAttributes.INGRESS_ENABLED, false);
@@ -217,7 +217,7 @@ class AdmissionTest {
         assertThat(inFlight.deliveryCount()).isEqualTo(1);
     }
 
-    /** It is not for that endpoint, and so not that endpoint's to refuse. */
+    /** An endpoint cannot reject a message that its selector excludes. */
     @Test
     void aLowPriorityMessageThatAnEndpointsSelectorDoesNotKeepIsNotRefused() {
         broker.createTopicEndpoint(
@@ -234,7 +234,8 @@ class AdmissionTest {
 
     @ParameterizedTest
     @CsvSource({
-        // policy, ingress on, told for being switched off / too large
+        // policy, ingress enabled, publisher notified (of the size if ingress is enabled, otherwise of disabled
+        // ingress)
         "NEVER,        true,  false",
         "NEVER,        false, false",
         "WHEN_ENABLED, true,  true",

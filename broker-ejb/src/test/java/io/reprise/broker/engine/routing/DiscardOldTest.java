@@ -34,7 +34,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Queues that make room for a new message by discarding their oldest [spec 1.4, ADR 0009]. */
+/** Tests queues that make room for a new message by discarding their oldest messages [ADR 0009]. */
 class DiscardOldTest {
     private static final String DMQ = "#DEAD_MSG_QUEUE";
     private static final int MEGABYTE = 1_000_000;
@@ -52,7 +52,7 @@ class DiscardOldTest {
                 .with(EndpointAttributes.OVERFLOW_POLICY, OverflowPolicy.DISCARD_OLD);
     }
 
-    /** A thousand bytes with the topic; its text begins with the name. */
+    /** Returns a message of 1,000 bytes, including the topic, whose text starts with {@code name}. */
     private static Message thousandBytes(String name) {
         return message("q", name + ".".repeat(999 - name.length()));
     }
@@ -185,7 +185,10 @@ class DiscardOldTest {
         assertThat(broker.figures("q").delayedMsgCount()).isZero();
     }
 
-    /** Nothing that has nowhere to go is lost, or kept from its consumers: the queue is full then, as others are. */
+    /**
+     * A message that cannot be dead-lettered is neither lost nor held. The queue rejects new messages, like any full
+     * queue.
+     */
     @Test
     void whileTheDeadMessageQueueIsFullNewMessagesAreRefused() throws InterruptedException {
         broker.change(DMQ, EndpointAttributes.MAX_MSG_SIZE, 10L);
@@ -209,7 +212,7 @@ class DiscardOldTest {
         assertThat(broker.spooled(DMQ)).isEqualTo(there + 1 - 1_000);
     }
 
-    /** While nothing can go yet, it may be over its quota by a tenth and one entry, and not more. */
+    /** Until eviction catches up, the queue may exceed its quota by at most a tenth plus one entry. */
     @Test
     void pastABoundItRefusesUntilTheOldestHaveGone() {
         broker.createQueue("q", discarding(), "q");
@@ -245,7 +248,7 @@ class DiscardOldTest {
         assertThat(names(DMQ)).containsExactly("m0");
     }
 
-    /** The broker ends after the entry that brought the message, before the one that lets the oldest go. */
+    /** Simulates a stop after the entry that stored the new message, but before the entry that evicts the oldest. */
     @Test
     void whatWasLeftOverARestartGoesAfterIt() {
         broker.createQueue("q", discarding().with(EndpointAttributes.DEAD_MSG_QUEUE, ""), "q");

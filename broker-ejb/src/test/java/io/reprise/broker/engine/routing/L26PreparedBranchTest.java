@@ -35,13 +35,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** L26: a prepare admits and reserves, durably; the commit that follows always succeeds. */
+/** L26: prepare checks the limits and durably reserves resources, so that the commit always succeeds. */
 class L26PreparedBranchTest {
     private static final BranchId BRANCH = new BranchId(7, new byte[] {1, 2}, new byte[] {3});
 
     private TestVpn broker = TestVpn.start();
 
-    /** What may happen between prepare and decision. */
+    /** The events that can occur between prepare and commit or rollback. */
     enum Between {
         NOTHING,
         RESTART,
@@ -298,7 +298,10 @@ class L26PreparedBranchTest {
         assertThat(broker.drain(broker.consume("out"))).containsExactly("1");
     }
 
-    /** Found: decided in the entry that prepares it, a branch was told to be unknown, and then stayed in doubt. */
+    /**
+     * The rollback must see a branch that the same entry prepares. Otherwise it is reported as unknown and stays in
+     * doubt.
+     */
     @Test
     void l26_aRollbackThatMeetsItsPrepareInOneEntryRollsItBack() throws Exception {
         ScriptedStore.Gate gate = broker.holdCommitter();

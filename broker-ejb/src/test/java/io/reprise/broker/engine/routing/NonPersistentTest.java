@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A non-persistent send returns after admission and is stored with the next commit [spec 1.5]. */
+/** A non-persistent send returns after admission, and is stored with the next commit. */
 class NonPersistentTest {
     private TestVpn broker = TestVpn.start();
 

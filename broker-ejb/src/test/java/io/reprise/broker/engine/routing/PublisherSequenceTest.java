@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A publisher's sequence: what was accepted is acknowledged again and dropped, and nothing else is [spec 1.2]. */
+/**
+ * Tests duplicate detection by publisher sequence. A repeated sequence number is acknowledged and dropped only if it
+ * was accepted before.
+ */
 public class PublisherSequenceTest {
     public static final BranchId BRANCH = new BranchId(1, new byte[] {1}, new byte[] {2});
 
@@ -202,7 +205,7 @@ public class PublisherSequenceTest {
         assertAccepted(1);
     }
 
-    /** Found: sent again while its branch was being prepared it was acknowledged, and lost if the branch was rolled back. */
+    /** If the duplicate were acknowledged, a rollback of the branch would lose the message. */
     @Test
     void oneSentAgainInTheEntryThatPreparesItIsNotAcknowledged() throws Exception {
         ScriptedStore.Gate gate = broker.script.hold();

@@ -34,7 +34,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** One random run of {@link EngineModelTest}: the engine and its model, side by side, by one thread. */
+/** One random run of {@link EngineModelTest}. A single thread applies each step to both the engine and the model. */
 final class EngineModelRun implements AutoCloseable {
     private final Random random;
     private TestVpn broker = TestVpn.start(settings -> settings.withCacheBytes(100_000));
@@ -47,7 +47,7 @@ final class EngineModelRun implements AutoCloseable {
     private Fate fate = Fate.NORMAL;
     private volatile boolean cutOff;
 
-    /** What becomes of the next entry. */
+    /** The fault to inject into the next append. */
     private enum Fate {
         NORMAL,
         REFUSED,
@@ -55,7 +55,7 @@ final class EngineModelRun implements AutoCloseable {
         CUT_OFF_AFTER
     }
 
-    /** A consumer and what it has in its hands. */
+    /** A consumer and its unsettled deliveries. */
     private static final class Consumer {
         final NaiveQueue queue;
         DeliverySession session;
@@ -67,10 +67,10 @@ final class EngineModelRun implements AutoCloseable {
         }
     }
 
-    /** A message to be sent, as the model knows it. */
+    /** The model's record of a message to be sent. */
     private record Sending(NaiveQueue to, String text, int priority, long expiresMillis, long sequence) {}
 
-    /** A unit: what it sends and what it acknowledges. */
+    /** A work unit, with the model's record of its sends and acknowledgements. */
     private static final class Work {
         final WorkUnit unit = new WorkUnit();
         final List<Sending> sends = new ArrayList<>();
@@ -208,7 +208,7 @@ final class EngineModelRun implements AutoCloseable {
         work.acks.forEach((delivery, consumer) -> consumer.hands.add(delivery));
     }
 
-    /** Numbers the messages as the broker does: those that are new, without a gap. */
+    /** Adds the sent messages to the model. Like the broker, it skips duplicates and assigns consecutive ids. */
     private void place(Work work, long firstMsgId) {
         long msgId = firstMsgId;
         for (Sending sending : work.sends) {
@@ -323,7 +323,10 @@ final class EngineModelRun implements AutoCloseable {
         broker.duties.runAll();
     }
 
-    /** The sweeper may find one later that expires out of order; at delivery it is found at once. */
+    /**
+     * Compares the backlogs after a sweep. The sweeper may be late for a message that expires out of order, whereas
+     * delivery detects the expiry at once.
+     */
     private void sweepFully() {
         broker.duties.runAll();
         queues.forEach(this::assertHolds);
@@ -404,7 +407,10 @@ final class EngineModelRun implements AutoCloseable {
                 || outcome instanceof CommitOutcome.Unknown && fate == Fate.CUT_OFF_AFTER;
     }
 
-    /** Of an unknown outcome: the last entry that has messages is the one cut off; a new core's own have none. */
+    /**
+     * Returns the first message id of a commit. If the outcome is unknown, the interrupted entry is the last one with
+     * messages, because the entries written during recovery have none.
+     */
     private long firstMsgId(CommitOutcome outcome) {
         if (outcome instanceof CommitOutcome.Stored stored) {
             return stored.firstMsgId();
@@ -420,7 +426,7 @@ final class EngineModelRun implements AutoCloseable {
     private void recoverIfCutOff() {
         if (cutOff) {
             broker.awaitServing();
-            // What the crash counted is on disk before the next step's fate.
+            // The attempts that recovery counts must be stored before the next step injects a fault.
             broker.awaitCommitter();
             loseConsumers();
         }

@@ -7,8 +7,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The engine against a model of it, step by random step: publishes, transactions, failures, branches, expiry, purges, restarts,
- * and a committer that is cut off before or after any append [LOG.md L3].
+ * Compares the engine with a model over random steps: publishes, transactions, failures, XA branches, expiry, purges,
+ * restarts, and crashes before or after any append [LOG.md L3].
  */
 class EngineModelTest {
     private static final int STEPS = 1_500;
@@ -19,7 +19,7 @@ class EngineModelTest {
         run(seed, STEPS);
     }
 
-    /** A failure names its seed. A longer run: {@code -Dreprise.model.steps=100000}. */
+    /** A failure reports its seed. For a longer run, set {@code -Dreprise.model.steps=100000}. */
     @Test
     void behavesAsTheModelWithAnySeed() {
         run(new Random(Seeds.seed()).nextLong(), Integer.getInteger("reprise.model.steps", STEPS));

@@ -9,28 +9,31 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What a queue should hold, in the plainest way: every message by its id, and where it is. */
+/** A reference model of a queue: each message by id, with its state. */
 final class NaiveQueue {
-    /** Where a message is. */
     enum Place {
         FREE,
         IN_FLIGHT,
         IN_DOUBT
     }
 
-    /** A message on a queue. */
     static final class Held {
         final long msgId;
         final String text;
         final int priority;
         final long expiresMillis;
         int attempts;
-        /** Of them those that are on disk: one that the database refused is counted in memory until the next. */
+        /**
+         * The stored number of attempts. An attempt whose write was rejected is counted only in memory until the next
+         * is stored.
+         */
         int attemptsOnDisk;
 
-        /** The attempt that is marked on disk as being made; 0 if none. */
+        /** The number of the attempt that is marked in the log as in progress, or 0 if there is none. */
         int markOnDisk;
-        /** It may have been presented before the broker ended: it is marked before it is presented again. */
+        /**
+         * Whether the message may have been presented before a crash. If so, it is marked before it is presented again.
+         */
         boolean suspect;
 
         Place place = Place.FREE;
@@ -45,11 +48,11 @@ final class NaiveQueue {
 
     final String name;
     final boolean priorities;
-    /** How many are sent ahead to a consumer; 0: who gets what is certain. */
+    /** The prefetch per consumer. With 0, the next delivery is deterministic. */
     final int prefetch;
 
     final Map<Long, Held> messages = new TreeMap<>();
-    /** Those that have expired: the broker finds one that does so out of order when it comes to it. */
+    /** The ids of expired messages. The broker may keep a message that expires out of order until it reaches it. */
     final Set<Long> expiredIds = new TreeSet<>();
 
     int reserved;
@@ -72,7 +75,9 @@ final class NaiveQueue {
         acknowledged += messages.remove(msgId) == null ? 0 : 1;
     }
 
-    /** @param onDisk whether that was stored */
+    /**
+     * @param onDisk whether the failure was stored
+     */
     void fail(long msgId, boolean onDisk) {
         Held held = messages.get(msgId);
         if (held != null) {
@@ -83,7 +88,7 @@ final class NaiveQueue {
         }
     }
 
-    /** The branch that acknowledges it is rolled back: one more than is on disk. */
+    /** Rolls back the branch that acknowledged the message, which adds one to the stored attempts. */
     void returnFromDoubt(long msgId) {
         Held held = messages.get(msgId);
         if (held != null) {
@@ -94,7 +99,7 @@ final class NaiveQueue {
         }
     }
 
-    /** It is presented: marked first, if it failed before or may have been presented before a crash. */
+    /** Presents the message. It is marked first if it failed before or may have been presented before a crash. */
     void present(long msgId) {
         Held held = messages.get(msgId);
         if (held != null) {
@@ -103,7 +108,7 @@ final class NaiveQueue {
         }
     }
 
-    /** Nobody has seen it after all. */
+    /** Returns the message to the queue without counting an attempt. */
     void takeBack(long msgId) {
         Held held = messages.get(msgId);
         if (held != null) {
@@ -119,7 +124,7 @@ final class NaiveQueue {
         }
     }
 
-    /** What comes next; what has expired before it goes. */
+    /** Returns the next deliverable message, and removes the expired ones before it. */
     @Nullable
     Held next(long nowMillis) {
         for (Held held : inOrder()) {
@@ -134,7 +139,10 @@ final class NaiveQueue {
         return null;
     }
 
-    /** What may come next: one that is free, whichever if some are sent ahead to others. */
+    /**
+     * Returns whether the message is a valid next delivery. With prefetch, any free message is, because other consumers
+     * may have prefetched earlier ones.
+     */
     boolean mayComeNext(long msgId, long nowMillis) {
         Held next = next(nowMillis);
         Held held = messages.get(msgId);
@@ -168,7 +176,9 @@ final class NaiveQueue {
         return before - messages.size();
     }
 
-    /** The broker's memory is gone: its consumers, whose marked deliveries count, and what was not on disk. */
+    /**
+     * Applies a restart: deliveries in flight end, marked ones are counted, and counts that were not stored are lost.
+     */
     void forgetMemory() {
         for (Held held : messages.values()) {
             held.place = held.place == Place.IN_FLIGHT ? Place.FREE : held.place;
@@ -189,7 +199,7 @@ final class NaiveQueue {
         return messages.values().stream().filter(held -> held.place == place).count();
     }
 
-    /** Whatever was sent is somewhere, or it went a known way. */
+    /** Returns whether every sent message is queued, acknowledged, expired or purged. */
     boolean isBalanced() {
         return sent == messages.size() + acknowledged + expiredIds.size() + purged;
     }

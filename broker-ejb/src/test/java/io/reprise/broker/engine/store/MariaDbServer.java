@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An {@link EmbeddedMariaDb} configured for engine tests. {@link #shared()} returns the server of this JVM, and
- * {@link #own} starts one that a test may kill. Every server ends with the JVM.
+ * An {@link EmbeddedMariaDb} configured for engine tests. {@link #shared()} returns the server of this JVM, and {@link
+ * #startDedicated} starts one that a test may kill. Every server ends with the JVM.
  */
 public final class MariaDbServer implements AutoCloseable {
     /** Undoes the launcher's tuning, because the store must work on a server with stock settings. */
@@ -46,7 +46,7 @@ public final class MariaDbServer implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
     }
 
-    /** The server that all tests of this JVM share; nobody may stop it. */
+    /** Returns the server that all tests of this JVM share. Tests must not stop it. */
     public static synchronized MariaDbServer shared() {
         if (shared == null) {
             // This server is never restarted, so it need not wait for the disk.
@@ -55,7 +55,7 @@ public final class MariaDbServer implements AutoCloseable {
         return shared;
     }
 
-    /** A server of the caller's own, on new data. */
+    /** Starts a dedicated server with an empty data directory. */
     public static MariaDbServer own(String... options) {
         return new MariaDbServer(Arrays.asList(options));
     }
@@ -72,19 +72,19 @@ public final class MariaDbServer implements AutoCloseable {
         return server.password();
     }
 
-    /** Makes an empty schema and returns its name. */
+    /** Creates an empty schema and returns its name. */
     public String newDatabase() {
         String name = "reprise" + DATABASES.incrementAndGet();
         execute("CREATE DATABASE " + name);
         return name;
     }
 
-    /** The URL of a schema, without options. */
+    /** Returns the URL of a schema, without options. */
     public String url(String database) {
         return server.jdbcUrl(database);
     }
 
-    /** The same schema by way of another port, for a proxy. */
+    /** Returns the URL that reaches a schema through a proxy on the given port. */
     public String url(String database, int viaPort) {
         return "jdbc:mariadb://127.0.0.1:" + viaPort + "/" + database;
     }
@@ -102,27 +102,27 @@ public final class MariaDbServer implements AutoCloseable {
         }
     }
 
-    /** SIGKILL. */
+    /** Kills the server with SIGKILL. */
     public void kill() {
         server.kill();
     }
 
-    /** Starts it, on the same data and port, after {@link #kill()}. */
+    /** Restarts the server with the same data and port after {@link #kill()}. */
     public void start() {
         server.start();
     }
 
-    /** SIGSTOP. */
+    /** Suspends the server with SIGSTOP. */
     public void pause() {
         server.pause();
     }
 
-    /** SIGCONT. */
+    /** Resumes the server with SIGCONT. */
     public void resume() {
         server.resume();
     }
 
-    /** The data directory, which may be copied while the server is paused and replaced while it is down. */
+    /** Returns the data directory. It may be copied while the server is paused, and replaced while it is down. */
     public Path data() {
         return server.log().resolveSibling("data");
     }

@@ -4,12 +4,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Writes of configuration that are only remembered, until {@link #commit}. */
+/** Buffers configuration writes until {@link #commit}. */
 final class RecordedWrites implements ConfigurationWrites {
     private final Map<Object, Optional<Object>> written = new LinkedHashMap<>();
     private final Map<Object, Object> rows;
 
-    /** @param rows what is there already, by key */
+    /**
+     * @param rows the committed rows, by key
+     */
     RecordedWrites(Map<Object, Object> rows) {
         this.rows = rows;
     }

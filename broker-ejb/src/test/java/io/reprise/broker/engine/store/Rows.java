@@ -8,7 +8,7 @@ import io.reprise.broker.model.store.EndpointTotal;
 import io.reprise.broker.model.store.Vpn;
 import java.util.List;
 
-/** Rows for tests, in which only what matters is said. */
+/** Creates table rows for tests, with arbitrary values in the columns that do not matter. */
 final class Rows {
     private Rows() {}
 
@@ -36,7 +36,7 @@ final class Rows {
         return new EndpointEntity(vpn, endpointId, "QUEUE", name, "{}", 1, 1_000);
     }
 
-    /** What a VPN has as endpoints and subscriptions: its configuration without its own row. */
+    /** Returns the VPN's configuration rows, such as endpoints and subscriptions, without the row of the VPN itself. */
     static List<Object> endpoints(VpnStore store) {
         return store.loadConfiguration().stream()
                 .filter(row -> !(row instanceof Vpn))

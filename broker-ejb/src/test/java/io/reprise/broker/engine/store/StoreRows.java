@@ -27,16 +27,19 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The tables behind {@link InMemoryVpnStore}, as every owner sees them. Guarded by its monitor, which the store holds. */
+/**
+ * The tables behind {@link InMemoryVpnStore}, shared by all owners of a VPN. The store accesses them while holding this
+ * object's monitor.
+ */
 final class StoreRows {
-    /** Content stored beforehand. */
+    /** Content that was uploaded before the entry that refers to it. */
     record Upload(byte[] content) {}
 
     final TreeMap<Long, LogEntry> log = new TreeMap<>();
     final Map<UploadRef, Upload> uploads = new HashMap<>();
     final Map<Object, Object> configuration = new LinkedHashMap<>();
     private final Map<Object, Object> derived = new LinkedHashMap<>();
-    /** No order of derived rows is promised: each reading gets another. */
+    /** Shuffles the checkpoint rows on each read, because the store guarantees no order. */
     private final Random order = new Random(1);
 
     final long originBits = 0x0123_4567_89AB_CDEFL;
@@ -47,7 +50,7 @@ final class StoreRows {
     long epoch;
     long uploadsMade;
 
-    /** What names a row of any table. */
+    /** Returns the primary key of a row of any table. */
     static Object keyOf(Object row) {
         if (row instanceof BacklogRow backlog) {
             return new BacklogRow.Key(
@@ -116,7 +119,10 @@ final class StoreRows {
         checkpoint = batch.checkpoint();
     }
 
-    /** What goes before the rest, in transactions of its own. */
+    /**
+     * Deletes the rows of deleted endpoints and dropped backlogs. The real store does this first, in separate
+     * transactions.
+     */
     void drop(CheckpointBatch batch) {
         derived.values().removeIf(row -> belongsToAny(row, batch.deletedEndpoints()));
         derived.values()

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 
-/** One schema on the shared server, opened once for all tests of the JVM; each test takes a VPN of its own. */
+/** One schema on the shared server, opened once for all tests of the JVM. Each test creates its own VPN. */
 final class TestDatabase {
-    /** Found by proxies in the bytes of every entry made here. */
+    /** Occurs in every entry that this class creates, so that a proxy can recognise the insert. */
     static final String MARKER = EntryMaker.MARKER;
 
     static final DatabaseOptions OPTIONS = DatabaseOptions.defaults().withLiveOwnerWait(Duration.ofMillis(100));
@@ -34,7 +34,7 @@ final class TestDatabase {
         return SCHEMA;
     }
 
-    /** The same schema over another port, a proxy's. */
+    /** Connects to the same schema through another port, such as that of a proxy. */
     static Database connect(int port) {
         return connect(port, OPTIONS);
     }
@@ -44,14 +44,14 @@ final class TestDatabase {
         return Database.connect(server.url(SCHEMA, port), server.user(), server.password(), options);
     }
 
-    /** One that nobody has owned yet. */
+    /** Creates a VPN that has never had an owner, and returns its name. */
     static String newVpn() {
         String vpn = "vpn" + VPNS.incrementAndGet();
         DATABASE.createVpn(VpnName.of(vpn), VpnSettings.DEFAULTS);
         return vpn;
     }
 
-    /** An entry with one message, with the marker in it. */
+    /** Returns an entry with one message that contains {@link #MARKER}. */
     static LogEntry entry(VpnStore store, long commitNo) {
         return EntryMaker.entry(store.vpn(), store.epoch(), commitNo);
     }
@@ -60,7 +60,7 @@ final class TestDatabase {
         return EntryMaker.entry(store.vpn(), store.epoch(), commitNo, body);
     }
 
-    /** Appends so many entries and returns the last one's number. */
+    /** Appends {@code count} entries and returns the commit number of the last. */
     static long appendSome(VpnStore store, long firstCommitNo, int count) {
         for (int i = 0; i < count; i++) {
             AppendResult result = store.append(entry(store, firstCommitNo + i));
@@ -100,7 +100,7 @@ final class TestDatabase {
         Awaitility.await().until(() -> !numbers(lock).contains(holder));
     }
 
-    /** Ends the connection by which an owner shows that it lives, as its network's end would. */
+    /** Kills the connection that holds the owner's liveness lock, as a network failure would. */
     static void loseLivenessLock(String vpn) {
         String lock = "SELECT IS_USED_LOCK('reprise:" + SCHEMA + ":" + vpn + "')";
         numbers(lock).stream().filter(holder -> holder != 0).forEach(holder -> endConnection(holder, lock));

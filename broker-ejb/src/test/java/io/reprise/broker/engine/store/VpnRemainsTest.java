@@ -16,12 +16,12 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** What a deleted VPN leaves, and a later one of its name. */
+/** Tests the cleanup after a VPN is deleted, and the creation of another VPN with the same name. */
 class VpnRemainsTest {
     private final Database database = TestDatabase.shared();
     private final String vpn = TestDatabase.newVpn();
 
-    /** A new table that names its VPN must go too. */
+    /** Fails if a new table with a {@code vpn} column is missing from the cleanup. */
     @Test
     void everyTableOfAVpnIsClearedOrKeptOnPurpose() throws SQLException {
         List<String> named = new ArrayList<>(VpnRemains.CLEARED);

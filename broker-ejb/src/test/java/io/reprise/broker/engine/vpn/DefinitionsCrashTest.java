@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server that dies in an import of several VPNs [spec 5.3, ADR 0018]: each VPN has all of it or nothing, and the same again does the rest. */
+/**
+ * Kills a server during an import of several VPNs [ADR 0018]. Each VPN is imported completely or not at all, and
+ * repeating the import completes it.
+ */
 @Timeout(180)
 @Tag("system")
 class DefinitionsCrashTest {

@@ -36,11 +36,14 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Every attribute of every kind of object, found by its declaration, goes into a document and comes back out of it (spec 5.3). */
+/** Tests that every declared attribute of every kind of object survives an import and an export. */
 class DefinitionsOfEverythingTest {
     private static final String SECRET = "s3cr3t";
 
-    /** Texts, one of which each attribute takes whose values are not told by its type; a new attribute may need another. */
+    /**
+     * Candidate values for text attributes whose type does not list the valid values. A new attribute may need another
+     * one.
+     */
     private static final List<String> TEXTS = List.of("target", "/a/b?c");
 
     private static final Map<ObjectKind, String> NAMES = Map.of(
@@ -71,7 +74,7 @@ class DefinitionsOfEverythingTest {
         return definitions().export(List.of("default"));
     }
 
-    // ---- a document with everything ----
+    // ---- a document with every attribute ----
 
     private static Map<String, Object> everything() {
         Map<String, Object> vpn = new LinkedHashMap<>();
@@ -99,7 +102,7 @@ class DefinitionsOfEverythingTest {
         return json;
     }
 
-    /** One for each attribute: some exclude each other. */
+    /** Returns one endpoint per attribute, because some attributes are mutually exclusive. */
     private static List<Map<String, Object>> endpoints(EndpointKind kind) {
         String nameAttribute = kind == EndpointKind.QUEUE ? "queueName" : "topicEndpointName";
         List<Map<String, Object>> all = new ArrayList<>();
@@ -120,7 +123,7 @@ class DefinitionsOfEverythingTest {
         return all;
     }
 
-    /** Of each attribute a value that is not its default. */
+    /** Returns a non-default value for each attribute. */
     private static Map<String, Object> others(AttributeValues defaults) {
         Map<String, Object> others = new LinkedHashMap<>();
         defaults.toStoredMap().forEach((name, value) -> others.put(name, other(name, value, defaults::with)));
@@ -168,7 +171,7 @@ class DefinitionsOfEverythingTest {
         }
     }
 
-    // ---- what becomes of it ----
+    // ---- import and export ----
 
     @Test
     void everyAttributeComesBackFromAWipeAndAnImport() {
@@ -268,7 +271,7 @@ class DefinitionsOfEverythingTest {
         }
     }
 
-    // ---- what is wrong in it ----
+    // ---- invalid documents ----
 
     @Test
     void whatIsWrongInTheLastOfThousandsKeepsAllOfThemOut() {
@@ -289,7 +292,7 @@ class DefinitionsOfEverythingTest {
         assertThat(text(exported())).doesNotContain("\"q0\"");
     }
 
-    /** Each attribute with a value of another type, and with none; each of them is told. */
+    /** Gives each attribute a value of the wrong type, and then null. */
     @Test
     void everyWrongTypeIsTold() {
         List<String> names = new ArrayList<>(

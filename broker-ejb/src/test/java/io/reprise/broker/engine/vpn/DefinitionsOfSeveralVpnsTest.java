@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Definitions of several VPNs on a real database, those among them that are not there yet; and a file of them at boot (spec 5.3). */
+/** Tests importing several VPNs, including new ones, into a real database, and applying a definitions file at boot. */
 class DefinitionsOfSeveralVpnsTest {
     private static final Duration SOON = Duration.ofSeconds(20);
     private static final String TWO_VPNS =

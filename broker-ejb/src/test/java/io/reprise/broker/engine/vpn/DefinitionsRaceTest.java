@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Imports at the same time as others and as single changes: each is done whole or refused, and none undoes what it did not see (spec 5.3). */
+/**
+ * Runs imports concurrently with other imports and with single changes. Each import is applied completely or rejected,
+ * and none overwrites a change that it has not seen.
+ */
 class DefinitionsRaceTest {
     private static final int ROUNDS = 60;
 
@@ -98,7 +101,7 @@ class DefinitionsRaceTest {
         assertThat(applied.get()).isGreaterThan(ROUNDS / 2);
     }
 
-    /** Each single change of another attribute is there at the end, or its import came after it knowingly. */
+    /** A concurrent change of another attribute is overwritten only by an import that was planned after it. */
     @Test
     void anImportDoesNotUndoAChangeThatItHasNotSeen() throws Exception {
         importBoth(1);

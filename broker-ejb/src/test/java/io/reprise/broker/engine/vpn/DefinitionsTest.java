@@ -44,12 +44,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Definitions of one VPN, exported and imported (spec 5.3). */
+/** Tests the export and import of one VPN's definitions. */
 class DefinitionsTest {
     private static final ObjectName DEFAULT_PROFILE = ObjectName.of(ObjectKind.ACL_PROFILE, "default");
 
     private TestVpn broker = TestVpn.start();
-    /** Run when the VPN is looked for, once each. */
+    /** Each lookup of the VPN removes and runs the first of these actions. */
     private final List<Runnable> whenSought = new ArrayList<>();
 
     @AfterEach
@@ -360,7 +360,7 @@ class DefinitionsTest {
     void whatComesBetweenPlanAndChangeIsNotPassedOver() {
         broker.createQueue("q");
         String before = text(exported());
-        // Sought once to know whether there is one, once for the plan, and once for the change.
+        // The import looks up the VPN three times: to check that it exists, to plan, and to apply the plan.
         whenSought.addAll(List.of(() -> {}, () -> {}, () -> broker.createQueue("r")));
 
         assertThatThrownBy(() -> put(",'queues':[{'queueName':'r'},{'queueName':'s'}]", FAIL))

@@ -36,7 +36,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The engine whole, on a real database, without a server. */
+/** Tests the whole engine on a real database, without an application server. */
 class EngineBrokerTest {
     private static final Duration SOON = Duration.ofSeconds(10);
     private static final Duration NOW = Duration.ZERO;
@@ -69,7 +69,9 @@ class EngineBrokerTest {
         return broker.administration.endpointStatistics(EndpointKind.QUEUE, queue);
     }
 
-    /** Found: in one boot of some the adapter never found the broker, as what it shares asks for something else that is shared. */
+    /**
+     * The factory of the adapter's shared state requests another shared object, so {@code shared} must be reentrant.
+     */
     @Test
     void whatIsSharedMayAskForOtherSharedThings() {
         String made = broker.broker.shared(String.class, () -> {
@@ -129,7 +131,7 @@ class EngineBrokerTest {
         assertThat(again.receive(NOW)).isNull();
     }
 
-    /** So many entries that the index has a row of them. */
+    /** Writes enough entries to fill a row of the entry index. */
     @Test
     void theReplayLogIsTheSameAfterARestart() {
         broker.administration.createReplayLog(
@@ -230,7 +232,10 @@ class EngineBrokerTest {
         assertThat(figures("orders").spooledMsgCount()).isZero();
     }
 
-    /** The next message of that text; another that came while it was on its way back is given back. */
+    /**
+     * Returns the next delivery with the given text. Other messages that arrive first are returned to the queue
+     * uncounted.
+     */
     private static Delivery awaitMessage(DeliverySession session, String text) {
         while (true) {
             Delivery delivery = next(session);

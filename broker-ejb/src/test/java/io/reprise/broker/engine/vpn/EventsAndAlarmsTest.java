@@ -27,7 +27,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What is told to whoever looks after the broker [spec 5.6]. */
+/** Tests the events and alarms that operators see; see docs/events.md. */
 class EventsAndAlarmsTest {
     private static final String DMQ = "#DEAD_MSG_QUEUE";
 

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
-/** What the clients of the fault campaign were told about each message. Thread-safe. */
+/** Records the outcomes that the clients of the fault campaign saw for each message. Thread-safe. */
 @NullMarked
 final class FaultLedger {
     /** A client writes one line per event: its name, the message's key and, when receiving, the message id. */

@@ -122,7 +122,7 @@ final class FaultWorkload {
         }
     }
 
-    /** An unknown outcome leaves no line, like a kill. */
+    /** Records an outcome. An unknown outcome is not recorded, just as if the process had been killed. */
     private void note(CommitOutcome outcome, Event stored, Event rejected, String key) {
         if (outcome instanceof CommitOutcome.Stored) {
             note(stored, key);

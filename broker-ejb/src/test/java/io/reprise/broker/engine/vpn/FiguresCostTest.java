@@ -50,7 +50,7 @@ class FiguresCostTest {
         return out.size();
     }
 
-    /** The page of a list that shows most, from the beginning. */
+    /** Reads the first page of the queue listing with all its details, and returns its size. */
     private int page() {
         List<EndpointView> views = broker.administration.endpoints(EndpointKind.QUEUE, "", 100);
         views.forEach(view -> {

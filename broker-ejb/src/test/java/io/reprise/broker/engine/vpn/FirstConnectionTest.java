@@ -19,10 +19,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What is told of the database while the broker connects to it for the first time. */
+/** Tests the database alarm during the broker's first connection attempt. */
 class FirstConnectionTest {
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(3);
-    /** The watch for alarms looks at the clock several times in each of its runs. */
+    /** Counts clock reads, to wait for the alarm monitor. It reads the clock several times in each run. */
     private final CountDownLatch looks = new CountDownLatch(20);
 
     private final CompletableFuture<List<AlarmView>> meanwhile = new CompletableFuture<>();

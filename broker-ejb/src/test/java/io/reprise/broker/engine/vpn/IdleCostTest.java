@@ -31,7 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Counts what background tasks do while nothing changes. Without a cache, each look at a message is a read from the store. */
+/**
+ * Counts the work of background tasks while nothing changes. Without a cache, each access to a message is a read from
+ * the store.
+ */
 class IdleCostTest {
     private static final EndpointSettings EXPIRING = queue().with(EndpointAttributes.RESPECT_TTL_ENABLED, true);
     private static final Duration DAY = Duration.ofDays(1);
@@ -202,7 +205,7 @@ class IdleCostTest {
         broker.publish(message(topic, timeToLive, bytes)).orThrow();
     }
 
-    /** Two minutes before them are not counted: they finish the work of the last change. */
+    /** Skips two minutes first, in which the tasks finish the work caused by the last change. */
     private int readsInThreeIdleMinutes() {
         for (int halfMinute = 0; halfMinute < 10; halfMinute++) {
             if (halfMinute == 4) {

@@ -15,7 +15,10 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** A broker in a process of its own that imports a document, to be killed when it has made a VPN and not yet put anything into it. */
+/**
+ * A broker in a separate process that imports a document. It pauses to be killed after it has created a VPN, but before
+ * it has imported that VPN's objects.
+ */
 final class ImportingProcess implements AutoCloseable {
     private static final String BETWEEN = "between";
 
@@ -25,7 +28,7 @@ final class ImportingProcess implements AutoCloseable {
         this.process = process;
     }
 
-    /** Returns when it has made that VPN, and goes no further. */
+    /** Starts the process, and returns when it has created the given VPN and paused. */
     static ImportingProcess start(String url, String user, String password, Path document, String made)
             throws IOException {
         Process process = ChildJvm.start(ImportingProcess.class, url, user, password, document.toString(), made);
@@ -37,13 +40,13 @@ final class ImportingProcess implements AutoCloseable {
         return new ImportingProcess(process);
     }
 
-    /** Kills it. */
+    /** Kills the process. */
     @Override
     public void close() {
         process.destroyForcibly().onExit().join();
     }
 
-    /** Arguments: URL, user, password, document, VPN. */
+    /** The arguments are the database's URL, user and password, the document's path, and the VPN to pause at. */
     public static void main(String[] args) throws IOException {
         TestBroker broker = TestBroker.on(args[0], args[1], args[2]);
         Logger log = Logger.getLogger(VpnLife.class.getName());
@@ -56,7 +59,7 @@ final class ImportingProcess implements AutoCloseable {
         System.out.flush();
     }
 
-    /** The thread that says that the VPN is served says no more. */
+    /** Blocks forever the thread that logs that the VPN is active. */
     private static final class StopWhenServed extends Handler {
         private final String vpn;
 

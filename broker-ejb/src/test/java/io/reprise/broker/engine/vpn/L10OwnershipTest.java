@@ -24,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** [LOG.md L10] One of the brokers on a database serves all VPNs, and only while it can confirm that. */
+/** [LOG.md L10] One of the brokers on a database serves all VPNs, and only while it can confirm its ownership. */
 @NullMarked
 @Tag("system")
 class L10OwnershipTest {

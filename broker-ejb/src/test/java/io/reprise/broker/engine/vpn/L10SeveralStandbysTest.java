@@ -19,7 +19,10 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Many VPNs that other brokers serve must leave threads to those served here. */
+/**
+ * [LOG.md L10] Standing by for many VPNs that other brokers own must leave threads for the VPNs that this broker
+ * serves.
+ */
 class L10SeveralStandbysTest {
     private static final Duration SOON = Duration.ofSeconds(20);
 

@@ -19,7 +19,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** L10: a broker whose VPN another one took over stands by, and serves it again when that one has gone. */
+/** L10: a broker that loses its VPN to another stands by, and serves the VPN again when the other has stopped. */
 class L10StandbyTest {
     private final TestVpn broker = TestVpn.start();
 

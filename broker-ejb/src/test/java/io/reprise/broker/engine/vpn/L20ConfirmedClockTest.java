@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** L20: a jump of the wall clock that the database's clock doesn't confirm is refused. */
+/** L20: a jump of the wall clock is ignored unless the database's clock confirms it. */
 class L20ConfirmedClockTest {
     private final SettableClock wall = new SettableClock();
     private final SettableClock database = new SettableClock();
@@ -26,7 +26,6 @@ class L20ConfirmedClockTest {
         return database.millis();
     }
 
-    /** Time passes, everywhere. */
     private void pass(Duration time) {
         wall.advance(time);
         database.advance(time);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** L29, the engine's part: it stops when it is told to, in order, and interrupts break nothing off. */
+/** The engine's part of L29: it drains and stops in order on request, and interrupts do not abort its waits. */
 class L29StopTest {
     private TestVpn broker = TestVpn.start();
 

@@ -119,7 +119,7 @@ class L9ChangedDatabaseTest {
         try (BrokerNode node = new BrokerNode(server.url(schema)).withQueue()) {
             server.execute("SET GLOBAL read_only = 1");
             if (publishing) {
-                // The committer now waits, and with it every thread of the background tasks.
+                // The committer is now blocked, and so are all background task threads.
                 node.vpn().submit(WorkUnit.publishing(TestVpn.message(BrokerNode.QUEUE, "m")));
             }
 

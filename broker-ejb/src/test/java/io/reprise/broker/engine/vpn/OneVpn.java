@@ -6,9 +6,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one VPN of a test, {@code default}, for definitions.
+ * Gives the definitions code access to a test's only VPN, {@code default}.
  *
- * @param life asked each time the VPN is sought
+ * @param supervisor called at each lookup of the VPN
  */
 record OneVpn(Supplier<@Nullable VpnLife> life) implements EngineDefinitions.Vpns {
     @Override

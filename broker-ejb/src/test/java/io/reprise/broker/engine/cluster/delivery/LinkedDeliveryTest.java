@@ -70,7 +70,7 @@ class LinkedDeliveryTest {
         return vpn.bind(new BindRequest(EndpointKind.QUEUE, "q", "test"));
     }
 
-    /** As {@code text:count}, with {@code ?} for a doubted delivery. */
+    /** Formats a delivery as {@code text:count}, with {@code ?} if it may have been presented before. */
     private static String shown(Delivery delivery) {
         return TestVpn.text(delivery) + ":" + delivery.deliveryCount() + (delivery.doubted() ? "?" : "");
     }
