@@ -22,7 +22,10 @@ import java.util.Timer;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
 
-/** STYLE 1 and 3 for the adapter: JCA and Jakarta Messaging here and nowhere else, the engine through the seam alone. */
+/**
+ * The adapter's dependency rules. It reaches the engine only through the SPI, and confines each third-party API to the
+ * packages that need it.
+ */
 @AnalyzeClasses(packages = "io.reprise.broker.ra", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
     @ArchTest

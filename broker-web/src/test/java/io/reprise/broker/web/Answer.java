@@ -8,7 +8,7 @@ import java.io.StringReader;
 import java.net.http.HttpResponse;
 import java.util.List;
 
-/** What came back. */
+/** An HTTP response, with accessors for JSON and SEMP bodies. */
 public record Answer(HttpResponse<String> response) {
     public int status() {
         return response.statusCode();
@@ -26,7 +26,7 @@ public record Answer(HttpResponse<String> response) {
         return header("ETag");
     }
 
-    /** The ETag that the object has after this many further changes. */
+    /** Returns the ETag that the object has after this many further changes. */
     public String etagAfter(int changes) {
         return "\"" + (Long.parseLong(etag().replace("\"", "")) + changes) + "\"";
     }
@@ -43,7 +43,7 @@ public record Answer(HttpResponse<String> response) {
         return json().getJsonObject("meta");
     }
 
-    /** One attribute of each object of a list. */
+    /** Returns one attribute of each object in a list response. */
     public List<String> column(String attribute) {
         return json().getJsonArray("data").getValuesAs(JsonObject.class).stream()
                 .map(row -> row.get(attribute))
@@ -51,7 +51,7 @@ public record Answer(HttpResponse<String> response) {
                 .toList();
     }
 
-    /** {@code 11 INVALID_PARAMETER} of a SEMP error. */
+    /** Returns the code and status of a SEMP error, such as {@code 11 INVALID_PARAMETER}. */
     public String sempError() {
         JsonObject error = meta().getJsonObject("error");
         return error.getInt("code") + " " + error.getString("status");
@@ -61,7 +61,7 @@ public record Answer(HttpResponse<String> response) {
         return meta().getJsonObject("error").getString("description");
     }
 
-    /** The query of the next page; empty if this is the last. */
+    /** Returns the cursor query of the next page, or an empty string on the last page. */
     public String nextPage() {
         JsonValue paging = meta().get("paging");
         return paging == null ? "" : paging.asJsonObject().getString("cursorQuery");

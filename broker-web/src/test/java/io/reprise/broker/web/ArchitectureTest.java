@@ -26,7 +26,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
-/** STYLE 3 for this module: HTTP here and nowhere else, the engine through the seam alone. */
+/**
+ * The web module's dependency rules. It reaches the engine only through the SPI, and confines each third-party API to
+ * the classes that need it.
+ */
 @AnalyzeClasses(packages = "io.reprise.broker.web", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
     @ArchTest
@@ -76,7 +79,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("org.wildfly..");
 
-    /** Most servers haven't got it: what else depended on it could not be loaded there. */
+    /** Most servers lack MicroProfile Health, so any other class that depended on it would fail to load there. */
     @ArchTest
     static final ArchRule knowsMicroProfileHealthWhereItIsThereOnly = noClasses()
             .that()
@@ -104,7 +107,10 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage("javax.naming..", "jakarta.ejb..");
 
-    /** What waits for a thread of the server's, or has one do something; everything else of that package makes threads, or goes with them. */
+    /**
+     * The types of {@code java.util.concurrent} that may be used. They only hand work to the server's threads or wait
+     * for it.
+     */
     private static final Set<String> HANDING_OVER = Set.of(
             CompletableFuture.class.getName(),
             CompletionException.class.getName(),

@@ -12,7 +12,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** Calls as one user. A header is given as its name followed by its value. */
+/** An HTTP client that authenticates as one user. Headers are passed as alternating names and values. */
 public final class HttpCalls {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
@@ -28,7 +28,7 @@ public final class HttpCalls {
         return root;
     }
 
-    /** What this user logs in with. */
+    /** Returns this user's {@code Authorization} header. */
     public String authorization() {
         byte[] bytes = (user + ":" + RoleUsers.PASSWORD).getBytes(StandardCharsets.UTF_8);
         return "Basic " + Base64.getEncoder().encodeToString(bytes);
@@ -42,7 +42,7 @@ public final class HttpCalls {
         return call("DELETE", path, BodyPublishers.noBody(), headers);
     }
 
-    /** Sends JSON in which ' stands for a quotation mark. */
+    /** Sends JSON in which single quotes stand for double quotes. */
     public Answer json(String method, String path, String json, String... headers) {
         String[] all = new String[headers.length + 2];
         all[0] = "Content-Type";
@@ -59,7 +59,7 @@ public final class HttpCalls {
         return call(user + ":" + RoleUsers.PASSWORD, method, path, body, headers);
     }
 
-    /** The same with other credentials; none if they are empty. */
+    /** Sends a request with the given {@code user:password}, or without credentials if the string is empty. */
     public Answer call(String credentials, String method, String path, BodyPublisher body, String... headers) {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create(root + path)).method(method, body);
@@ -91,7 +91,7 @@ public final class HttpCalls {
         }
     }
 
-    /** The same user at the server's root. */
+    /** Returns a client for the same user at the server's root. */
     public HttpCalls atServerRoot() {
         return new HttpCalls(root.resolve("/"), user);
     }

@@ -77,7 +77,8 @@ public final class HttpServer implements BeforeEachCallback, AfterEachCallback {
     @Override
     public void afterEach(ExtensionContext context) throws ServletException {
         try (engine) {
-            // Consumers outlive their engine. Streams end with it, soon enough for the default limit.
+            // Consumers outlive their engine. Streams end with it, soon enough to stay below the default connection
+            // limit.
             boolean hasConsumers = spy().calls(RedeliverySpi.class, "bindFlow").anyMatch(Call::hasReturned);
             if (hasConsumers || context.getExecutionException().isPresent()) {
                 deployment().close();
@@ -126,7 +127,7 @@ public final class HttpServer implements BeforeEachCallback, AfterEachCallback {
         return engine.broker();
     }
 
-    /** The default VPN. */
+    /** Returns the administration of the default VPN. */
     public VpnAdministration vpn() {
         return engine.vpn();
     }
@@ -135,12 +136,15 @@ public final class HttpServer implements BeforeEachCallback, AfterEachCallback {
         return Objects.requireNonNull(queue, "withQueue() was not called");
     }
 
-    /** As before the engine has started. */
+    /** Makes the broker unavailable, as it is before the engine has started. */
     public void takeBrokerAway() {
         deployment().serve(null);
     }
 
-    /** A client that logs in as that user: admin, operator, monitor, client, or guest, who has no role of ours. */
+    /**
+     * Returns a client that logs in as the given user: admin, operator, monitor, client, or guest, who has no Reprise
+     * role.
+     */
     public HttpCalls as(String user) {
         return new HttpCalls(deployment().root(), user);
     }

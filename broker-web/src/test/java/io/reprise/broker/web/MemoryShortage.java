@@ -8,7 +8,9 @@ import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.memory.MemoryUse;
 import io.reprise.broker.model.spi.memory.SharedBytes;
 
-/** Exceeds a broker's memory budget until it is closed, so that every client that holds anything is shed. */
+/**
+ * Exceeds a broker's memory budget until it is closed, so that the broker disconnects every client that holds memory.
+ */
 public final class MemoryShortage implements AutoCloseable {
     private final MemoryAccount account;
     private final SharedBytes everything;
@@ -20,7 +22,7 @@ public final class MemoryShortage implements AutoCloseable {
         account.hold(everything);
     }
 
-    /** Waits until clients hold memory of this use, and sheds them. */
+    /** Waits until clients hold memory for the given use, and makes the broker disconnect them. */
     public static void shed(BrokerSpi broker, MemoryUse use) {
         MemoryBudget budget = MemoryBudget.of(broker);
         await().until(() -> budget.usedBytes(use) > 0);

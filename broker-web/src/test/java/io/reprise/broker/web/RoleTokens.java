@@ -7,7 +7,7 @@ import io.undertow.security.idm.PasswordCredential;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;
 
-/** Takes {@code Authorization: Bearer token-of-<user>}, as a server does whose security domain takes tokens. */
+/** Accepts {@code Authorization: Bearer token-of-<user>}, like a server whose security domain supports tokens. */
 final class RoleTokens implements AuthenticationMechanism {
     static final String NAME = "TEST_TOKEN";
 

@@ -11,8 +11,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One user for each role, called like it, whose password is {@code secret}; {@code browser}, a monitor who sees payloads; and {@code
- * guest}, who has another application's role.
+ * The test users, all with the password {@code secret}. Each role has a user of the same name. In addition, {@code
+ * browser} is a monitor who may see payloads, and {@code guest} has only another application's role.
  */
 final class RoleUsers implements IdentityManager {
     static final String PASSWORD = "secret";

@@ -24,7 +24,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A non-exclusive queue that attracts every topic, with a record of what consumers did. One per engine. Thread-safe. */
+/**
+ * A non-exclusive queue that subscribes to every topic, with a record of its consumers' calls. One per engine.
+ * Thread-safe.
+ */
 public final class TestQueue {
     private final TestEngine engine;
     private final String name;

@@ -10,7 +10,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The server's executors, whose periodic tasks come when a test says so. */
+/** Replaces the server's executors. Periodic tasks run only when a test triggers them. */
 public final class TickedExecutor extends ScheduledThreadPoolExecutor {
     private static final String LIVE = "15 SECONDS, 15";
     private static final String RECEIVING = "1 SECONDS, 1";
@@ -51,12 +51,12 @@ public final class TickedExecutor extends ScheduledThreadPoolExecutor {
         return schedule(() -> {}, 1, TimeUnit.DAYS);
     }
 
-    /** Live streams show that they live. */
+    /** Runs the keep-alive task of live streams. */
     void tick() {
         run(LIVE);
     }
 
-    /** Consumers look at the time. */
+    /** Runs the task in which HTTP consumers check their time-outs. */
     public void second() {
         run(RECEIVING);
     }

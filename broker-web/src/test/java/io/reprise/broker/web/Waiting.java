@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
-/** Waits for conditions, polling often and with a limit that only a hang reaches. */
+/** Waits for conditions, with frequent polls and a timeout that expires only if a test hangs. */
 public final class Waiting {
     private Waiting() {}
 

@@ -160,7 +160,7 @@ final class WebDeployment implements AutoCloseable {
         return current.observed();
     }
 
-    /** With what {@link LiveStreams} has injected in the server. */
+    /** Returns a listener that starts {@link LiveStreams} with the resources that the server would inject. */
     private ListenerInfo liveStreams(TickedExecutor streams) {
         LiveStreams live = new LiveStreams();
         ServletContextListener listener = new ServletContextListener() {
@@ -183,7 +183,7 @@ final class WebDeployment implements AutoCloseable {
         return new ListenerInfo(listener.getClass(), new ImmediateInstanceFactory<>(listener));
     }
 
-    /** With what {@link Receiving} has injected in the server. */
+    /** Returns a listener that starts {@link Receiving} with the resources that the server would inject. */
     private ListenerInfo receiving(TickedExecutor threads) {
         Receiving receiving = new Receiving();
         ServletContextListener listener = new ServletContextListener() {
@@ -237,7 +237,7 @@ final class WebDeployment implements AutoCloseable {
                 .addSecurityConstraint(constraint("/health/live", EmptyRoleSemantic.PERMIT));
     }
 
-    /** What {@code undertow-handlers.conf} has the server do. */
+    /** Applies {@code undertow-handlers.conf}, as the server does. */
     private static HttpHandler handlersOfTheServer(HttpHandler next) {
         try (InputStream conf = Files.newInputStream(Path.of("src/main/webapp/WEB-INF/undertow-handlers.conf"))) {
             return Handlers.predicates(

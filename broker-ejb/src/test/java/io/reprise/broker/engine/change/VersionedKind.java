@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 
-/** What an administrator makes, changes and deletes by its version; of each kind one, called x. */
+/** The kinds of configuration object that have a version. Each constant manages one object named {@code x}. */
 enum VersionedKind {
     QUEUE(new OfEndpoint(EndpointKind.QUEUE, TestVpn.queue())),
     TOPIC_ENDPOINT(new OfEndpoint(EndpointKind.TOPIC_ENDPOINT, TestVpn.topicEndpoint())),
@@ -43,7 +43,7 @@ enum VersionedKind {
         this.calls = calls;
     }
 
-    /** The calls by which it is administered. */
+    /** The administration calls for one kind. */
     private interface Calls {
         void create(VpnAdministration vpn);
 
@@ -58,7 +58,7 @@ enum VersionedKind {
         calls.create(vpn);
     }
 
-    /** Empty if there is none. */
+    /** Returns the object's version, or empty if it does not exist. */
     Optional<Long> version(VpnAdministration vpn) {
         return calls.version(vpn);
     }

@@ -41,9 +41,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Consumers with selectors: each gets what it wants, and what nobody wants is in nobody's way [spec 4.3, LOG.md L14]. */
+/**
+ * Tests consumers with selectors. Each receives only matching messages, and unmatched messages block no consumer
+ * [LOG.md L14].
+ */
 class SelectorDeliveryTest {
-    /** A small cache: what is read twice is read from the store twice. */
+    /** The cache is small, so a message that is read twice comes from the store twice. */
     private TestVpn broker =
             TestVpn.start(settings -> TestVpn.withTimedMarks(settings).withCacheBytes(1 << 20));
 
@@ -160,7 +163,7 @@ class SelectorDeliveryTest {
         assertThat(nextText(red)).isEqualTo("r2");
 
         all.giveBack(taken);
-        broker.awaitCommitter(); // which takes back its mark, if it has one by now
+        broker.awaitCommitter(); // removes the delivery mark, if one was written
 
         assertThat(nextText(red)).isEqualTo("r1");
     }
@@ -331,7 +334,7 @@ class SelectorDeliveryTest {
         return broker.vpn.bind(new BindRequest(EndpointKind.TOPIC_ENDPOINT, name, "test"));
     }
 
-    /** Sessions with and without selectors, that fail, give back and go, on many threads. */
+    /** Sessions with and without selectors fail, release and close at random, on several threads. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void everyMessageIsAcknowledgedOnceByOneWhoWantsIt(long seed) throws Exception {
@@ -406,7 +409,7 @@ class SelectorDeliveryTest {
         }
     }
 
-    /** Two sessions of one flow share what was looked at, and each message is delivered once, without a poll in between. */
+    /** Two sessions of a flow share its scan position. Each message must be delivered once, without polling. */
     @Test
     void sessionsThatOnlyWaitGetEverythingThatIsPublishedForThem() throws Exception {
         int messages = 2_000;

@@ -22,9 +22,10 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A broker in a process of its own with a storm of retained updates, to be killed. Each subject has one publisher, whose numbers rise. It
- * writes into a file what it publishes ({@code P subject number}) and what was acknowledged ({@code A subject number}), each before it goes
- * on, and says on its output when so many more were.
+ * A broker in a child process that publishes retained updates at full speed until the test kills it. Each subject has
+ * one publisher, which sends increasing numbers. Before continuing, the process appends each publish ({@code P subject
+ * number}) and acknowledgement ({@code A subject number}) to a file. It prints a progress line at regular message
+ * counts.
  */
 final class RetainingProcess implements AutoCloseable {
     static final int SUBJECTS_A_PUBLISHER = 5;
@@ -33,7 +34,7 @@ final class RetainingProcess implements AutoCloseable {
     private final Process process;
     private final BufferedReader said;
 
-    /** How a publisher's messages are sent. */
+    /** The delivery mode of a publisher thread. */
     enum Publisher {
         GUARANTEED,
         ALSO_GUARANTEED,
@@ -54,13 +55,13 @@ final class RetainingProcess implements AutoCloseable {
         this.said = process.inputReader(StandardCharsets.UTF_8);
     }
 
-    /** Starts it; its numbers begin above {@code from}. */
+    /** Starts the process. Its message numbers begin above {@code from}. */
     static RetainingProcess start(String url, String user, String password, Path events, int from) throws IOException {
         return new RetainingProcess(
                 ChildJvm.start(RetainingProcess.class, url, user, password, events.toString(), Integer.toString(from)));
     }
 
-    /** Returns when it has said so many times that it goes on. */
+    /** Waits until the process has printed the given number of progress lines. */
     void await(int times) throws IOException {
         for (int i = 0; i < times; i++) {
             if (said.readLine() == null) {
@@ -69,15 +70,15 @@ final class RetainingProcess implements AutoCloseable {
         }
     }
 
-    /** Kills it. */
+    /** Kills the process. */
     @Override
     public void close() {
         process.destroyForcibly().onExit().join();
     }
 
-    // ---- in the process ----
+    // ---- child process ----
 
-    /** Arguments: URL, user, password, file, numbers begin above. */
+    /** Takes the URL, user, password, event file and the number above which messages begin. */
     public static void main(String[] args) throws Exception {
         TestBroker broker = TestBroker.on(
                 args[0],
@@ -119,12 +120,12 @@ final class RetainingProcess implements AutoCloseable {
         }
     }
 
-    /** A body of which every part says what it is. */
+    /** Returns a body that repeats the subject and number, so that any part identifies the message. */
     static String text(String subject, int number) {
         return (subject + " " + number + ";").repeat(1 + number % 40);
     }
 
-    /** One call of the system: what it returned from is there, whatever becomes of the process. */
+    /** Writes the line with one system call, so that it survives a kill once the call has returned. */
     private static synchronized void write(FileOutputStream events, String line) {
         try {
             events.write((line + "\n").getBytes(StandardCharsets.UTF_8));

@@ -21,8 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A broker killed during a storm of retained updates: each snapshot is one that was published, whole, none older than one that was there
- * before, and none older than the newest acknowledged guaranteed one [spec 3.1]. A longer run: {@code -Dcampaign.snapshot.kills=50}.
+ * Kills a broker during a stream of retained updates. After recovery, each snapshot must be a complete published
+ * message. It must not be older than the previously recovered snapshot or the newest acknowledged guaranteed message.
+ * For a longer run, use {@code -Dcampaign.snapshot.kills=50}.
  */
 @Tag("system")
 class SnapshotCrashTest {
@@ -71,7 +72,7 @@ class SnapshotCrashTest {
         }
     }
 
-    /** How many snapshots there are. */
+    /** Checks every subject and returns the number of snapshots found. */
     private int check(String when) {
         int there = 0;
         try (TestBroker broker = TestBroker.on(server.url(schema), server.user(), server.password())) {

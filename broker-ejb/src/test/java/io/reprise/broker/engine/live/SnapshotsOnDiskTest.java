@@ -32,7 +32,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What the log knows of subjects: numbers of messages, and the newest retained one of each [spec 3; LOG.md L27, L28]. */
+/** Tests how the log stores each subject's sequence numbers and newest retained message [LOG.md L27, L28]. */
 class SnapshotsOnDiskTest {
     private static final String IBM = "/Stocks/NYSE/IBM";
 
@@ -197,7 +197,9 @@ class SnapshotsOnDiskTest {
         assertThat(snapshots()).containsExactly(Map.entry(IBM, "a"));
     }
 
-    /** The last message is gone from the log, an older one is not: its number must not be given again. */
+    /**
+     * The subject's last message was reclaimed but an older one was not. The lost sequence number must not be reused.
+     */
     @Test
     void aRestartBeginsANewNumberingWhereTheLogHasAGap() {
         change(VpnAttributes.MAX_CACHED_MESSAGES, 0L);
@@ -259,7 +261,7 @@ class SnapshotsOnDiskTest {
         long after = lastMsgId();
         store(direct("direct 1"), after);
         assertThat(snapshots()).containsExactly(Map.entry(IBM, "direct 1"));
-        // The live side does not know yet under which id the one before was stored.
+        // The live engine does not yet know the id under which the previous snapshot was stored.
         store(direct("direct 2"), after);
         assertThat(snapshots()).containsExactly(Map.entry(IBM, "direct 2"));
         publish("guaranteed 2", true);
@@ -394,7 +396,7 @@ class SnapshotsOnDiskTest {
         });
     }
 
-    /** By subject, the contents on disk; each is one. */
+    /** Returns the text of each stored snapshot by subject, and asserts that no subject has two. */
     private Map<String, String> snapshots() {
         Map<String, String> texts = new TreeMap<>();
         for (long msgId : snapshotIds()) {

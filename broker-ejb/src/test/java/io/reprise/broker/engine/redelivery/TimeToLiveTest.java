@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Times to live, of the sender and of the endpoint [spec 1.4, LOG.md L19, L20]. */
+/** Tests the message's and the endpoint's time to live [LOG.md L19, L20]. */
 class TimeToLiveTest {
     private TestVpn broker = TestVpn.start();
 
@@ -47,7 +47,7 @@ class TimeToLiveTest {
 
     @ParameterizedTest
     @CsvSource({
-        // sender s, maxTtl s, respected, lives for s (0 = ever)
+        // sender's TTL (s), maxTtl (s), whether TTL is respected, expected lifetime (s; 0 = unlimited)
         "0,  0,  true,  0",
         "10, 0,  true,  10",
         "0,  10, true,  10",
@@ -196,7 +196,7 @@ class TimeToLiveTest {
         assertThat(broker.figures("q").expiredMsgs()).isZero();
     }
 
-    /** Found: a thousand in flight at a lane's head hid all behind them from the sweeper. */
+    /** A full batch of in-flight messages at the head of a lane must not hide later messages from the sweeper. */
     @Test
     void manyInFlightHideNoneBehindThem() {
         broker.createQueue("q", "q");
@@ -216,7 +216,7 @@ class TimeToLiveTest {
         assertThat(broker.spooled("q")).isEqualTo(1_200);
     }
 
-    /** Found: what the sweeper had taken out of everybody's reach stayed there when the database failed half-way. */
+    /** The sweeper must release the messages that it reserved if the database fails during the sweep. */
     @Test
     void aSweepThatFailsLeavesEveryMessageWithinReach() {
         broker.close();
@@ -237,7 +237,7 @@ class TimeToLiveTest {
         assertThat(broker.spooled("q")).isZero();
     }
 
-    /** Found: a claimed message whose removal was refused stayed in its consumer's hand for ever. */
+    /** A claimed expired message must not stay in flight when its removal is rejected. */
     @Test
     void aRemovalRefusedAtDeliveryIsTriedAgain() {
         broker.createQueue("q", "q");
@@ -254,7 +254,7 @@ class TimeToLiveTest {
         assertThat(broker.spooled("q")).isZero();
     }
 
-    /** Found: JMS allows any long as time to live; the sum ran over and the message was dead on arrival. */
+    /** JMS allows any long as a time to live. An overflow of the expiry time must not expire the message on arrival. */
     @Test
     void aTimeToLiveBeyondTheEndOfTimeIsNone() {
         broker.createQueue("q", "q");
@@ -282,7 +282,7 @@ class TimeToLiveTest {
         assertThat(broker.spooled("q")).isZero();
     }
 
-    /** L20: what orders never falls, what ends does so by the wall clock. Found: deadlines counted from the former. */
+    /** Spooled times never decrease, but deadlines are computed from the wall clock [LOG.md L20]. */
     @Test
     void l20_deadlinesCountFromTheWallClockAlsoWhereSpooledTimesStandStill() {
         broker.createQueue("q", "q");

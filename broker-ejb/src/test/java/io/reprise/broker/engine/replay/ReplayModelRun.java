@@ -28,7 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** One random run of {@link ReplayModelTest}: the steps. */
+/** The steps of one random run of {@link ReplayModelTest}. */
 final class ReplayModelRun extends ReplayModelWorld {
     private static final List<String> TOPICS = List.of("a/1", "a/2", "b/1", "b/2", "c/1", "#P2P/QUE/x", "#P2P/QUE/n");
     private static final List<String> FILTERS = List.of("a/>", "b/>", "*/1", "a/2", "c/1");
@@ -116,8 +116,8 @@ final class ReplayModelRun extends ReplayModelWorld {
 
     private void published(Message message, long msgId) {
         MessageSlot slot = Objects.requireNonNull(broker.core().reader().slot(msgId), "message " + msgId);
-        // The log knows when it ends and when it came: where the clock had stepped back between, it is that much
-        // shorter.
+        // The log stores the expiry time and the spool time. If the clock stepped back before the publish, the time to
+        // live that follows from them is shorter by that step.
         long ttlMillis =
                 message.ttlMillis() == 0 ? 0 : Math.max(1, now() + message.ttlMillis() - slot.spooledTimeMillis());
         Logged logged = new Logged(
@@ -149,7 +149,8 @@ final class ReplayModelRun extends ReplayModelWorld {
             return;
         }
         if (!isThere(delivery)) {
-            // A copy: while it was on its way a message that had expired was swept, and the replay could not go on.
+            // The delivery is a replayed copy. While it was in transit an expired message was swept, which ended the
+            // replay.
             happened("presented " + delivery + ", which a replay's end has taken, on " + on.name);
             return;
         }
@@ -172,7 +173,7 @@ final class ReplayModelRun extends ReplayModelWorld {
         hands.add(hand);
     }
 
-    /** Whether the message is live in the backlog that the delivery names. */
+    /** Returns whether the message is live in the backlog generation that the delivery refers to. */
     private boolean isThere(Delivery delivery) {
         AckRef ref = ((EngineDelivery) delivery).ref();
         return broker.core()
@@ -200,7 +201,7 @@ final class ReplayModelRun extends ReplayModelWorld {
         return taken;
     }
 
-    /** Whether a settlement of it means something: a late one of what a replay has removed does not. */
+    /** Returns whether settling the delivery has an effect. It has none once a replay has removed the message. */
     private static boolean means(Hand hand) {
         return !hand.settled && hand.item.branch == null && hand.on.has(hand.item);
     }
@@ -230,7 +231,8 @@ final class ReplayModelRun extends ReplayModelWorld {
 
     private void released(Hand hand) {
         Item item = hand.item;
-        // Where it came back after a replay, and somebody has it again, what became of it before says nothing.
+        // If the message was restored after a replay and delivered again, the outcome of the earlier delivery is
+        // ignored.
         if (means(hand) && (hand.isCurrent() || item.hand == null)) {
             item.least = Math.max(item.least, hand.delivery.deliveryCount());
             item.most = Math.max(item.most, hand.delivery.deliveryCount());
@@ -248,7 +250,8 @@ final class ReplayModelRun extends ReplayModelWorld {
                 hand.item.presented = 0;
                 hand.item.hand = null;
             } else if (means(hand) && hand.item.hand == null) {
-                // Its mark may be taken back, or not: nobody knows who it was.
+                // The delivery mark may or may not be removed, because the engine no longer knows which delivery set
+                // it.
                 hand.item.most = Math.max(hand.item.most, hand.item.presented);
                 hand.item.presented = 0;
             }
@@ -267,7 +270,7 @@ final class ReplayModelRun extends ReplayModelWorld {
         if (fate.isDone()) {
             List<Hand> meant = new ArrayList<>();
             for (Hand hand : taken) {
-                // The same message may be twice among them: delivered before a replay, and again after that failed.
+                // The same message may occur twice: delivered before a replay, and again after that replay failed.
                 if (means(hand)) {
                     meant.add(hand);
                     if (hand.item.hand != null) {
@@ -325,7 +328,9 @@ final class ReplayModelRun extends ReplayModelWorld {
         consumer.session = consumer.flow.openSession();
     }
 
-    /** What it has in its hands may still be settled. Whoever binds now comes last. */
+    /**
+     * Closes the consumer's flow and binds it again, last in order. Its unacknowledged deliveries can still be settled.
+     */
     private void closeFlow(Consumer consumer) {
         happened("closing a flow on " + consumer.on.name);
         consumer.flow.close();
@@ -454,7 +459,7 @@ final class ReplayModelRun extends ReplayModelWorld {
         }
     }
 
-    /** As kill -9 between two entries. */
+    /** Simulates kill -9 between two entries. */
     private void crash() {
         fate = Fate.CUT_OFF_BEFORE;
         underFate(0, () -> broker.vpn.commit(WorkUnit.publishing(TestVpn.message("nobody's", "x"))));
@@ -462,7 +467,7 @@ final class ReplayModelRun extends ReplayModelWorld {
         lostMemoryIfCut();
     }
 
-    /** A stop, clean or one that waits for nobody. */
+    /** Restarts the broker, either after draining or without waiting for consumers. */
     private void restart() {
         fate = Fate.NORMAL;
         if (random.nextBoolean()) {
@@ -479,7 +484,7 @@ final class ReplayModelRun extends ReplayModelWorld {
         lostMemory();
     }
 
-    /** Everybody takes all there is: nothing is left, and no replay runs. */
+    /** Consumes all remaining messages, then checks that the endpoints are empty and no replay is running. */
     private void finish() {
         fate = Fate.NORMAL;
         while (!branches.isEmpty()) {

@@ -6,8 +6,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Replays against a model, step by random step: starts, cancels, joins, late settlements, branches, crashes [spec 2.4, LOG.md L21–L23].
- * A failure names its seed. More runs: {@code -Dcampaign.replay=100000}.
+ * Compares replays with a model after each random step: starts, cancellations, switches to live delivery, late
+ * settlements, XA branches and crashes [LOG.md L21–L23]. A failure reports its seed. For more runs, use {@code
+ * -Dcampaign.replay=100000}.
  */
 class ReplayModelTest {
     private static final int STEPS = 120;
@@ -20,7 +21,7 @@ class ReplayModelTest {
         run(seed, 600);
     }
 
-    /** The same seeds in each build, so that one fails for what it changes; others each time in the campaign. */
+    /** Every build uses the same seeds, so that a failure points to a code change. Campaigns use new seeds. */
     @Test
     void everyEndpointGetsWhatTheModelSaysWithAnySeed() {
         int runs = Integer.getInteger("campaign.replay", RUNS);

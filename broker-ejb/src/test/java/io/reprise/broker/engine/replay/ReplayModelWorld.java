@@ -42,14 +42,14 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * What a random run of {@link ReplayModelTest} plays with: the engine and its model, endpoints and consumers, and what may befall the
- * broker. By one thread; what the engine does by itself is waited for after each step.
+ * The state of a random run of {@link ReplayModelTest}: the engine, its model, endpoints, consumers and injected
+ * faults. Used by one thread, which waits for the engine's background work after each step.
  */
 abstract class ReplayModelWorld implements AutoCloseable {
     private static final int EVENTS_SHOWN = 60;
 
     final Random random;
-    /** Whether every delivery is marked on disk as soon as it is made, or none that need not be. */
+    /** If true, every delivery is marked in the log at once. Otherwise only mandatory marks are written. */
     final boolean marking;
 
     TestVpn broker;
@@ -63,7 +63,7 @@ abstract class ReplayModelWorld implements AutoCloseable {
     long trimmedThroughMsgId;
     Fate fate = Fate.NORMAL;
 
-    /** What becomes of an entry to come. */
+    /** The fault to inject: none, or a crash before or after an entry is stored. */
     enum Fate {
         NORMAL,
         CUT_OFF_BEFORE,
@@ -74,7 +74,7 @@ abstract class ReplayModelWorld implements AutoCloseable {
         }
     }
 
-    /** One that is bound to an endpoint, with one session. */
+    /** A consumer with one flow and one session. */
     final class Consumer {
         final NaiveEndpoint on;
         Flow flow;
@@ -180,9 +180,13 @@ abstract class ReplayModelWorld implements AutoCloseable {
         }
     }
 
-    // ---- fates ----
+    // ---- fault injection ----
 
-    /** @param before so many entries go well first */
+    /**
+     * Runs a step with the current {@link #fault}.
+     *
+     * @param before the number of entries that are stored normally before the fault
+     */
     void underFate(int before, Supplier<CommitOutcome> step) {
         int[] left = {before};
         if (fate != Fate.NORMAL) {
@@ -211,7 +215,7 @@ abstract class ReplayModelWorld implements AutoCloseable {
         }
         happened("done under " + fate + ": " + outcome);
         if (fate != Fate.NORMAL && !broker.script.playsNormally()) {
-            // Nothing was written that could have had that fate.
+            // The step wrote too few entries to trigger the fault.
             broker.script.playNormally();
             fate = Fate.NORMAL;
         }
@@ -234,7 +238,7 @@ abstract class ReplayModelWorld implements AutoCloseable {
         }
     }
 
-    /** After the model knows what was on disk. */
+    /** Applies an injected crash to the model. Call it after the model has recorded the stored changes. */
     void lostMemoryIfCut() {
         if (fate != Fate.NORMAL) {
             lostMemory();
@@ -251,7 +255,7 @@ abstract class ReplayModelWorld implements AutoCloseable {
         settle();
     }
 
-    /** Waits until the engine has done what it does by itself. */
+    /** Waits until the committer and the background tasks are idle. */
     void settle() {
         try {
             do {
@@ -262,9 +266,9 @@ abstract class ReplayModelWorld implements AutoCloseable {
         }
     }
 
-    // ---- what the engine has ----
+    // ---- engine state ----
 
-    /** An endpoint as the engine's state has it. */
+    /** A snapshot of an endpoint in the engine's state. */
     private record Seen(
             EndpointReplay replay,
             Set<Long> live,
@@ -291,7 +295,7 @@ abstract class ReplayModelWorld implements AutoCloseable {
         }
     }
 
-    /** Brings the model to where the engine's replays are by themselves, and compares. */
+    /** Advances the model's replays to the engine's progress, then compares model and engine. */
     void observe() {
         settle();
         VpnCore core = broker.core();

@@ -39,8 +39,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * No seam [spec 2.4]: publishers at full speed, replays that are started, cancelled, started anew and left to finish all the while,
- * consumers that fail at random and acknowledge late. After the last start each endpoint gets each matching message from there on once.
+ * Tests that the switch from replayed to live messages has no gap or duplicate. Publishers run at full speed while
+ * replays are started, cancelled and restarted. Consumers fail at random and acknowledge late. After the last start,
+ * each endpoint must receive each matching message from the start position on exactly once.
  */
 class ReplayRaceTest {
     private static final int PUBLISHERS = 8;
@@ -51,9 +52,9 @@ class ReplayRaceTest {
     private static final Duration SHORT = Duration.ofMillis(5);
 
     private final TestVpn broker = TestVpn.start(TestVpn::withTimedMarks);
-    /** Everything published, by id: its topic's number. */
+    /** The topic number of each published message, by message id. */
     private final SortedMap<Long, Integer> published = new ConcurrentSkipListMap<>();
-    /** So many may be published yet. */
+    /** One permit for each message that may still be published. */
     private final Semaphore toPublish = new Semaphore(PUBLISHED_BEFORE);
 
     private final AtomicInteger replaying = new AtomicInteger();
@@ -64,19 +65,22 @@ class ReplayRaceTest {
         broker.close();
     }
 
-    /** Of one backlog, one message. */
+    /** Identifies a message within one backlog generation. */
     private record Key(int generation, long msgId) {}
 
-    /** A queue of even topics, odd ones, or all; what its consumers saw. */
+    /** A queue that subscribes to every n-th topic, and a record of its consumers' deliveries. */
     private final class Target {
         final String name;
         final int everySo;
         final boolean inOrder;
         final Map<Key, AtomicInteger> failures = new ConcurrentHashMap<>();
         final Map<Key, AtomicInteger> acknowledged = new ConcurrentHashMap<>();
-        /** Those that came with a count that their failures don't explain: where a replay ended, they may have been with somebody. */
+        /**
+         * Messages whose delivery count does not match their recorded failures. This is legal if they were in flight
+         * when a replay ended.
+         */
         final Set<Key> miscounted = ConcurrentHashMap.newKeySet();
-        /** Those presented for the first time, of one session in their order. */
+        /** First deliveries in order of arrival. Recorded only if the queue has one session. */
         final List<Key> first = new ArrayList<>();
 
         final Semaphore presented = new Semaphore(0);
@@ -110,7 +114,7 @@ class ReplayRaceTest {
         }
     }
 
-    /** One consumer's thread. */
+    /** A consumer that runs on its own thread. */
     private final class Consumer {
         private final Target target;
         private final Random random;
@@ -177,18 +181,18 @@ class ReplayRaceTest {
             assertThat(outcome).isInstanceOf(CommitOutcome.Stored.class);
             published.put(((CommitOutcome.Stored) outcome).firstMsgId(), topic);
         }
-        // Whoever waits still is the next to end.
+        // Wake the next waiting publisher so that it ends too.
         toPublish.release();
         return true;
     }
 
-    /** Starts and cancels at random; the last it does is a start. */
+    /** Starts and cancels replays at random, and ends with a start. */
     private Boolean replay(Target target, Random random) throws InterruptedException {
         for (int round = 0; round < ROUNDS; round++) {
             target.presented.drainPermits();
             start(target, new ReplayStart.Beginning());
             toPublish.release(PUBLISHED_A_ROUND);
-            // That many match at least.
+            // At least this many messages match the queue's subscriptions.
             target.presented.acquire(1 + random.nextInt(PUBLISHED_BEFORE / 2 / target.everySo));
             if (random.nextBoolean()) {
                 cancel(target);

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Replay of an endpoint, step by step [spec 2]. */
+/** Tests the replay of an endpoint, step by step (see docs/replay.md). */
 class ReplayTest {
     private static final ReplayRequest ALL = ReplayRequest.from(new ReplayStart.Beginning());
 
@@ -87,7 +87,7 @@ class ReplayTest {
                 .until(() -> status().state() == state);
     }
 
-    /** So many texts, one after the other, each acknowledged. */
+    /** Receives and acknowledges {@code count} messages one at a time, and returns their texts. */
     private List<String> take(DeliverySession session, int count) {
         List<String> texts = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -467,7 +467,7 @@ class ReplayTest {
     void keepsTheNewestOnALastValueQueueWhoseReplayIsCancelled() {
         broker.createQueue("last", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "t/>");
         publish("1", "2");
-        // Not a step further than its start, until the test lets it.
+        // The rate limit keeps the replay from finishing until the test advances the clock.
         broker.administration.replays().start(EndpointKind.QUEUE, "last", slowly());
         publish("3", "4");
         broker.administration.replays().cancel(EndpointKind.QUEUE, "last");
@@ -477,7 +477,7 @@ class ReplayTest {
         assertThat(broker.figures("last").spooledBytes()).isZero();
     }
 
-    /** So slowly that its range does not end while the clock stands. */
+    /** Returns a request for one message per second, so that the replay cannot finish while the clock stands still. */
     private static ReplayRequest slowly() {
         return new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 1);
     }

@@ -26,7 +26,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Where messages go, also while that changes [spec 1.3, 1.5]. */
+/** Tests routing, including while subscriptions and queues change. */
 class RoutingChangesTest {
     private static final int PUBLISHERS = 8;
 
@@ -43,7 +43,6 @@ class RoutingChangesTest {
         }
     }
 
-    /** Spec 1.4: one topic, one subscriber name. */
     @Test
     void aTopicEndpointTakesOneTopicAndAnotherOnlyInItsPlace() {
         assertThatThrownBy(() -> broker.createTopicEndpoint("te", TestVpn.topicEndpoint(), "a", "b"))
@@ -152,8 +151,9 @@ class RoutingChangesTest {
     }
 
     /**
-     * Eight threads publish while subscriptions of one queue come and go: a message that returned before a change began was routed
-     * as before it, one that began after it returned as after it; and the queue nobody touches misses none.
+     * Eight threads publish while one queue's subscription is added and removed. A publish that returned before a
+     * change began must use the old routing. One that began after the change returned must use the new routing. An
+     * unchanged queue must receive every message.
      */
     @Test
     void whileSubscriptionsChangeEveryMessageIsRoutedWholeByTheOldOrTheNew() throws Exception {
@@ -220,7 +220,7 @@ class RoutingChangesTest {
         assertThat(surelyOff).isPositive();
     }
 
-    /** Whether it began after the one change had returned, and returned before the other began. */
+    /** Returns whether {@code span} began after {@code after} ended, and ended before {@code before} began. */
     private static boolean lies(long[] span, long[] after, long[] before) {
         return span[0] - after[1] > 0 && before[0] - span[1] > 0;
     }

@@ -36,7 +36,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Queues and topic endpoints that live as long as their owners [spec 1.4]. */
+/** Tests queues and topic endpoints that exist only as long as their owner. */
 class TemporaryEndpointTest {
     private TestVpn broker = TestVpn.start();
 
@@ -246,7 +246,7 @@ class TemporaryEndpointTest {
         assertThat(broker.publish("t", "again")).isInstanceOf(Stored.class);
     }
 
-    /** L26: what was prepared for it, or taken from it, is decided without it. */
+    /** A branch that sends to or acknowledges from a deleted endpoint commits without that endpoint [LOG.md L26]. */
     @Test
     void aBranchPreparedBeforeAnEndIsCommittedAsFarAsItsEndpointsLast() {
         broker.createQueue("kept", "t");
@@ -308,7 +308,7 @@ class TemporaryEndpointTest {
                         .isZero();
                 assertThat(next.administration.endpointCount(EndpointKind.QUEUE))
                         .isOne();
-                // With the first entry it is gone.
+                // The first entry after the restart deletes the temporary endpoints.
                 Awaitility.await()
                         .atMost(SOON)
                         .until(() -> next.administration.statistics().spooledMsgCount() == 0);

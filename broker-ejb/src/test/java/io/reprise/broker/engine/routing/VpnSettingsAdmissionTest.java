@@ -27,7 +27,7 @@ import io.reprise.broker.model.topic.TopicName;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a VPN's own settings let in [spec 1.1, 1.5]. */
+/** Tests how the VPN's quota and settings decide whether a publish is accepted. */
 class VpnSettingsAdmissionTest {
     private static final int HALF_A_MB = 499_000;
 

@@ -49,9 +49,9 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 
 /**
- * A broker in a process of its own that publishes, replays to a queue and consumes it, to be killed. It writes into a file what was
- * published ({@code P id}), what it received ({@code R generation id count}) and what was acknowledged ({@code A generation id}), each
- * before it goes on, and says on its output when it has acknowledged something, or stands where it was to stop.
+ * A broker in a child process that publishes, replays to a queue and consumes it until the test kills it. Before
+ * continuing, it appends each publish ({@code P id}), delivery ({@code R generation id count}) and acknowledgement
+ * ({@code A generation id}) to a file. It prints a line after each acknowledgement and when it reaches its stop point.
  */
 public final class ReplayingProcess implements AutoCloseable {
     public static final String QUEUE = "q";
@@ -62,13 +62,13 @@ public final class ReplayingProcess implements AutoCloseable {
     private final Process process;
     private final BufferedReader said;
 
-    /** Which entry it stops at. */
+    /** The entry at which the process stops. */
     public enum Step {
         START(Effect.ReplayStarted.class::isInstance),
         FEED(Effect.Fed.class::isInstance),
         JOIN(Effect.ReplayJoined.class::isInstance),
         END(effect -> effect instanceof Effect.ReplayEnded ended && ended.failure() == ReplayFailure.NONE),
-        /** It does not stop. */
+        /** The process does not stop. */
         NONE(effect -> false);
 
         private final Predicate<Effect> is;
@@ -81,7 +81,7 @@ public final class ReplayingProcess implements AutoCloseable {
             return EntryCodec.decode(entry.head()).effects().stream().anyMatch(is);
         }
 
-        /** Whether it comes by itself from there. */
+        /** Returns whether a replay in the given state reaches this step without a new start. */
         boolean comesFrom(ReplayState state) {
             return switch (this) {
                 case START -> false;
@@ -97,10 +97,10 @@ public final class ReplayingProcess implements AutoCloseable {
     }
 
     /**
-     * Starts it.
+     * Starts the process.
      *
-     * @param step before or after which entry it stops
-     * @param startsAnew whether it starts a replay though one runs
+     * @param step the entry before or after which it stops
+     * @param forceNewReplay whether it starts a replay even if one is running
      */
     public static ReplayingProcess start(
             String url, String user, String password, Path events, Step step, boolean after, boolean startsAnew)
@@ -116,7 +116,10 @@ public final class ReplayingProcess implements AutoCloseable {
                 Boolean.toString(startsAnew)));
     }
 
-    /** Returns when it stands at its step, or has acknowledged so many, if it gets there first; whether it stands. */
+    /**
+     * Waits until the process has stopped at its step or has acknowledged the given number of messages. Returns true if
+     * it stopped.
+     */
     public boolean await(int acknowledged) throws IOException {
         for (int i = 0; i < acknowledged; i++) {
             String line = said.readLine();
@@ -130,15 +133,18 @@ public final class ReplayingProcess implements AutoCloseable {
         return false;
     }
 
-    /** Kills it. */
+    /** Kills the process. */
     @Override
     public void close() {
         process.destroyForcibly().onExit().join();
     }
 
-    // ---- in the process ----
+    // ---- child process ----
 
-    /** Arguments: URL, user, password, file, step, whether after it, whether a replay is started anew. */
+    /**
+     * Takes the URL, user, password, event file, step, whether to stop after the step, and whether to force a new
+     * replay.
+     */
     public static void main(String[] args) throws Exception {
         ScheduledExecutorService threads = Executors.newScheduledThreadPool(4);
         Database database = Database.connect(args[0], args[1], args[2], DatabaseOptions.defaults());
@@ -189,7 +195,7 @@ public final class ReplayingProcess implements AutoCloseable {
         }
     }
 
-    /** Its appends stop at the step. */
+    /** Wraps a store so that its appends block forever at the step. */
     private static VpnStore stopping(VpnStore real, Step step, boolean after) {
         return (VpnStore) Proxy.newProxyInstance(
                 VpnStore.class.getClassLoader(), new Class<?>[] {VpnStore.class}, (proxy, method, arguments) -> {
@@ -236,7 +242,7 @@ public final class ReplayingProcess implements AutoCloseable {
         write(events, "A " + generation + " " + delivery.msgId());
     }
 
-    /** One call of the system: what it returned from is there, whatever becomes of the process. */
+    /** Writes the line with one system call, so that it survives a kill once the call has returned. */
     private static synchronized void write(FileOutputStream events, String line) {
         try {
             events.write((line + "\n").getBytes(StandardCharsets.UTF_8));

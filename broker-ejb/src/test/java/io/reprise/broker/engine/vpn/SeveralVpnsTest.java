@@ -42,7 +42,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** VPNs beside each other on one database: what happens to one is nothing to the other [spec 1.1]. */
+/** Tests that several VPNs on one database are independent. */
 class SeveralVpnsTest {
     private static final Duration SOON = Duration.ofSeconds(20);
     private static final String ORDERS = "orders";
@@ -268,7 +268,7 @@ class SeveralVpnsTest {
         }
     }
 
-    /** Who of them serves it, as soon as one does. */
+    /** Waits until one of the brokers serves the VPN, and returns that broker. */
     private static EngineBroker serving(String vpn, EngineBroker... brokers) {
         return Awaitility.await()
                 .atMost(SOON)

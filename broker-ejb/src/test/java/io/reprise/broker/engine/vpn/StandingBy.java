@@ -12,7 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.awaitility.Awaitility;
 
-/** A broker that started on a database whose default VPN another serves: it waits for that one, and serves what nobody else does. */
+/** A broker on a database whose default VPN is owned by another broker. It stands by for that VPN. */
 final class StandingBy implements AutoCloseable {
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(4, StandingBy::daemon);
     final EngineBroker broker;

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** STYLE 6: the moves of each state machine are a table in the code, and the diagrams are drawn from it. */
+/** Checks the transition table of each state machine, and that docs/state-machine.md matches the tables. */
 class StateMachineTest {
     @Test
     void everyMachineEndsAndNothingLeadsOutOfTheEnd() {

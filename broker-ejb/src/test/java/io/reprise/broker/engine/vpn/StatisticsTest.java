@@ -20,7 +20,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The figures of a VPN: exact after each entry, and there at once whatever the committer waits for. */
+/** Tests that VPN statistics are exact after each entry, and can be read while the committer is blocked. */
 class StatisticsTest {
     private TestVpn broker = TestVpn.start(settings -> settings.withPublishTimeout(SOON.multipliedBy(60)));
 
@@ -67,7 +67,7 @@ class StatisticsTest {
         assertThat(waiting.receiveNow()).isNull();
         waiting.whenAvailable(() -> {});
         broker.duties.awaitIdle();
-        // The committer submits that wake-up after it has offered the reply and before it counts the acknowledgement.
+        // The committer submits the wake-up after it has offered the reply and before it counts the acknowledgement.
         broker.duties.onSubmit = () -> {
             broker.duties.onSubmit = () -> {};
             reader.start();

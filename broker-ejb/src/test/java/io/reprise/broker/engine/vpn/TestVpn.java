@@ -93,7 +93,7 @@ public final class TestVpn implements AutoCloseable {
     private long knownEpoch;
     private volatile @Nullable Thread committer;
     private volatile @Nullable InMemoryVpnStore otherOwner;
-    /** What a commit listener is to do; told of every entry. */
+    /** Runs after every committed entry. */
     public volatile Runnable onCommit = () -> {};
 
     final FeatureHost features = new FeatureHost(this::life);
@@ -181,7 +181,7 @@ public final class TestVpn implements AutoCloseable {
         return new RoutingAdapter(features).connect(Caller.client("default", client));
     }
 
-    /** Reserves room in the replay log with a prepared branch, which trimming cannot free. */
+    /** Reserves space in the replay log with a prepared branch, which trimming cannot free. */
     public void reserveLogRoom(int sizeBytes) {
         Message filler =
                 Message.to(TopicName.of("r")).bytes(new byte[sizeBytes - 1]).build();
@@ -202,19 +202,19 @@ public final class TestVpn implements AutoCloseable {
         }
     }
 
-    /** From now on it can't be opened; empty: it can again. */
+    /** Makes every attempt to open the VPN fail with the given reason. An empty reason ends the failures. */
     void refuseOpening(String why) {
         openingRefusal = why;
     }
 
-    /** Another broker owns the VPN from now on, and lives. */
+    /** Simulates a takeover by another broker that stays alive, and returns that broker's store. */
     public InMemoryVpnStore takenOverByAnother() {
         InMemoryVpnStore other = rows.takeOver();
         otherOwner = other;
         return other;
     }
 
-    /** The other broker has ended. */
+    /** Simulates the end of the broker that took over. */
     public void otherIsGone() {
         rows = Objects.requireNonNull(otherOwner);
         otherOwner = null;
@@ -250,7 +250,7 @@ public final class TestVpn implements AutoCloseable {
         return settings.withMarkAges(defaults.leastMarkAge(), defaults.forcedMarkAge());
     }
 
-    /** The wall clock and the database's apart. */
+    /** Starts a VPN whose wall clock and database clock can differ. */
     public static TestVpn start(SettableClock clock, SettableClock databaseClock) {
         return start(settings -> settings, clock, databaseClock);
     }
@@ -269,7 +269,7 @@ public final class TestVpn implements AutoCloseable {
         return rows;
     }
 
-    /** Ends this one as a clean stop does, and starts another on the same rows. */
+    /** Stops this VPN cleanly and starts a new one on the same store. */
     public TestVpn restarted() {
         close();
         return new TestVpn(rows.takeOver(), clock, script, settings);
@@ -281,9 +281,12 @@ public final class TestVpn implements AutoCloseable {
         duties.shutdownNow();
     }
 
-    // ---- words of the tests ----
+    // ---- test helpers ----
 
-    /** Nothing is kept for live subscribers' history, so that entries go as soon as no endpoint and no log needs them. */
+    /**
+     * Disables the history for live subscribers, so that entries are reclaimed as soon as no endpoint or replay log
+     * needs them.
+     */
     public TestVpn withoutHistory() {
         VpnSettings settings = administration.vpn().settings();
         administration.changeVpn(settings.with(VpnAttributes.CACHE_EXPIRE_TIME, 0L), -1);
@@ -353,7 +356,7 @@ public final class TestVpn implements AutoCloseable {
         return Objects.requireNonNull(session.receive(SOON), "no message came");
     }
 
-    /** Acknowledges everything there is now; the texts in order. */
+    /** Receives and acknowledges all available messages, and returns their texts in order. */
     public List<String> drain(DeliverySession session) {
         List<String> texts = new ArrayList<>();
         Delivery delivery = session.receive(NOW);
@@ -374,7 +377,7 @@ public final class TestVpn implements AutoCloseable {
         return next(session);
     }
 
-    /** Those after everything that was put to the committer before. */
+    /** Returns a queue's statistics after the committer has processed all earlier operations. */
     public EndpointStatistics figures(String queue) {
         awaitCommitter();
         return administration.endpointStatistics(EndpointKind.QUEUE, queue);
@@ -385,7 +388,7 @@ public final class TestVpn implements AutoCloseable {
                 .id();
     }
 
-    /** The ids of what is on a queue. */
+    /** Returns the ids of the messages on a queue. */
     public Set<Long> onQueue(String queue) {
         long id = endpointId(queue);
         return core().atBoundary(state -> {
@@ -403,7 +406,7 @@ public final class TestVpn implements AutoCloseable {
         return life.tenure().core();
     }
 
-    /** Holds the committer in an append of its own; what is put to it from now on gathers in the next entry. */
+    /** Blocks the committer in the append of a dummy message. Operations submitted from now on share the next entry. */
     public ScriptedStore.Gate holdCommitter() {
         ScriptedStore.Gate gate = script.hold();
         PendingOutcome held = vpn.submit(WorkUnit.publishing(message("nobody's", "x")));
@@ -412,7 +415,7 @@ public final class TestVpn implements AutoCloseable {
         return gate;
     }
 
-    /** The entries from a number on, decoded. */
+    /** Returns the decoded entries from a commit number on. */
     public List<EntryHead> entriesFrom(long commitNo) {
         return rows.log().stream()
                 .filter(entry -> entry.commitNo() >= commitNo)
@@ -433,7 +436,7 @@ public final class TestVpn implements AutoCloseable {
         return core().atBoundary(VpnState::lastCommitNo);
     }
 
-    /** Returns when the VPN, which steps down now, is served again. */
+    /** Waits until the VPN has stepped down and is served again in a new epoch. */
     public void awaitServing() {
         Awaitility.await()
                 .atMost(SOON)
@@ -442,7 +445,7 @@ public final class TestVpn implements AutoCloseable {
         knownEpoch = rows.epoch();
     }
 
-    /** Returns when the committer waits for a database that is away. */
+    /** Waits until the committer is blocked in an append to an unavailable database. */
     public void awaitWriting() {
         Awaitility.await()
                 .atMost(SOON)
@@ -461,7 +464,7 @@ public final class TestVpn implements AutoCloseable {
         return false;
     }
 
-    /** Returns when so many operations wait for the committer. */
+    /** Waits until at least the given number of operations are queued for the committer. */
     public void awaitWaiting(int operations) {
         Awaitility.await()
                 .atMost(SOON)
@@ -469,14 +472,14 @@ public final class TestVpn implements AutoCloseable {
                 .until(() -> core().waitingOperations() >= operations);
     }
 
-    /** Calls something that blocks. */
+    /** Runs a blocking call on a new thread. */
     public <T> Future<T> inBackground(Callable<T> call) {
         FutureTask<T> task = new FutureTask<>(call);
         daemon(task).start();
         return task;
     }
 
-    /** Returns when everything put to the committer before has been decided. */
+    /** Waits until the committer has processed all operations submitted so far. */
     public void awaitCommitter() {
         core().atBoundary(state -> true);
     }

@@ -33,9 +33,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Work that dies of an {@code Error} is restarted, or the broker reports that it is not alive. */
+/** Tests that work which fails with an {@code Error} is restarted, or that the broker reports that it is not alive. */
 class ThreadErrorTest {
-    /** Each names a class in which the next reading of the clock throws. */
+    /** The names of classes in which the next call to the clock throws. */
     private final Queue<String> victims = new ConcurrentLinkedQueue<>();
 
     private final InMemoryBroker engine = InMemoryBroker.start(this::now, settings -> settings);

@@ -30,7 +30,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The alarms of a VPN and of what fills up in it [spec 5.6, 2.1]; the others are in {@link EventsAndAlarmsTest}. */
+/** Tests the alarms for a VPN's state and quotas. {@link EventsAndAlarmsTest} covers the others. */
 class VpnAlarmsTest {
     private static final String VPN = "default";
 
@@ -139,7 +139,7 @@ class VpnAlarmsTest {
     @Test
     void aCommitterThatIsLongAtOneEntryIsOneAndItsHealthSaysSo() throws Exception {
         AlarmWatch watch = watch(new AlarmWatch.Limits(Duration.ZERO, 1_000, Duration.ofMinutes(1)));
-        // Whoever waited for the last entry may be told before the committer rests.
+        // The publisher of the last entry may be notified before the committer becomes idle.
         await().untilAsserted(() -> {
             watch.runOnce();
             assertThat(holds(AlarmCode.COMMITTER_STALLED)).isFalse();

@@ -38,7 +38,7 @@ final class WorkloadProcess {
         new Thread(reading, "ledger-" + name).start();
     }
 
-    /** How many of its publishes have been confirmed. */
+    /** Returns the number of confirmed publishes. */
     int stored() {
         return stored.get();
     }

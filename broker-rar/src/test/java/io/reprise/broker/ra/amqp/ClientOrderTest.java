@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Order on exclusive and partitioned queues, as clients in the server and over AMQP see it. */
+/** Tests message order on exclusive and partitioned queues, for in-server and AMQP clients. */
 class ClientOrderTest extends AmqpFixture {
     @BeforeEach
     void makeExclusive() {

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who may connect and stay connected. */
+/** Tests authentication and access rules for new and open AMQP connections. */
 final class ListenerAccessTest extends AmqpFixture {
     private void disallow(Attribute<DefaultAction> action) {
         AttributeValues rules = AclProfileAttributes.ALL

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What each side sees of a message that crosses between AMQP and the broker's own form. */
+/** Tests the conversion of messages between AMQP and the broker's format. */
 final class MessageMappingTest extends AmqpFixture {
     private static final HexFormat HEX = HexFormat.of();
 

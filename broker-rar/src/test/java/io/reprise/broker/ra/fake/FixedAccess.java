@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /**
  * Access to a fixed set of VPNs.
  *
- * @param others those that its broker has too
+ * @param others the broker's other VPNs
  */
 public record FixedAccess(VpnSpi vpn, BranchRegistry branches, List<? extends VpnSpi> others) implements VpnAccess {
     public FixedAccess(VpnSpi vpn, BranchRegistry branches) {

@@ -6,7 +6,7 @@ import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 
-/** Somebody else's resource manager: a database, say. Notes what it is asked. */
+/** Another resource manager, such as a database. It records the calls that it receives. */
 public final class ForeignResource implements XAResource {
     public final List<String> asked = new ArrayList<>();
     private boolean refusesToPrepare;

@@ -7,7 +7,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A submitted unit that reaches the engine only when it is awaited. Thread-safe. */
+/** A submitted work unit that reaches the engine only when it is awaited. Thread-safe. */
 final class HeldCommit implements PendingOutcome {
     private final Supplier<CommitOutcome> commit;
     private final CompletableFuture<CommitOutcome> outcome = new CompletableFuture<>();

@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
-/** The server's threads, as one that the test is: what was handed over runs when the test says so. */
+/** Replaces the server's thread pool. Submitted tasks run on the test's thread when the test asks for it. */
 public final class ManualWorks implements Works {
     private final Deque<Runnable> handedOver = new ConcurrentLinkedDeque<>();
     private final List<Later> later = new ArrayList<>();
@@ -17,7 +17,9 @@ public final class ManualWorks implements Works {
 
     private record Later(Runnable task) {}
 
-    /** @param broker hands work over from its own threads; that is awaited before each look at the queue */
+    /**
+     * @param broker submits tasks from its own threads, which are awaited before each access to the queue
+     */
     public ManualWorks(ObservedBroker broker) {
         this.broker = broker;
     }
@@ -41,14 +43,14 @@ public final class ManualWorks implements Works {
         return handedOver.size();
     }
 
-    /** Runs what was handed over, and what that hands over, until nothing is left. */
+    /** Runs tasks until the queue is empty, including those that are submitted meanwhile. */
     public void runAll() {
         for (Runnable task = poll(); task != null; task = poll()) {
             task.run();
         }
     }
 
-    /** Runs the first of what was handed over. */
+    /** Runs the first queued task. */
     public void runOne() {
         Runnable task = poll();
         if (task == null) {
@@ -57,14 +59,14 @@ public final class ManualWorks implements Works {
         task.run();
     }
 
-    /** Every delay so far is over. */
+    /** Queues all scheduled tasks as if their delays had elapsed. */
     public synchronized void elapse() {
         List<Later> due = List.copyOf(later);
         later.clear();
         due.forEach(one -> handedOver.add(one.task()));
     }
 
-    /** Every delay ever asked for, in order. */
+    /** Returns every delay requested so far, in order. */
     public synchronized List<Duration> delays() {
         return List.copyOf(delays);
     }

@@ -119,7 +119,7 @@ public final class ObservedEndpoint {
                 .toList();
     }
 
-    /** Ask before settling: a session on a link forgets a delivery when it is settled. */
+    /** Call this before settling, because a session on a link forgets a delivery once it is settled. */
     boolean has(Delivery delivery) {
         return sessions.stream().anyMatch(session -> session.find(delivery.token()) != null);
     }

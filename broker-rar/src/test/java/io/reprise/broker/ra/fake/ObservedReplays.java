@@ -20,12 +20,15 @@ public final class ObservedReplays {
     private @Nullable ErrorCode refusal;
     private boolean anyStart;
 
-    /** Replays from the beginning whatever the request says, so that a test can name a start that the log does not hold. */
+    /**
+     * Ignores the requested start and replays from the beginning, so that a test can request a start that is not in the
+     * log.
+     */
     public synchronized void acceptAnyStart() {
         anyStart = true;
     }
 
-    /** Refuses what is asked for from now on, also by names that were granted. */
+    /** Rejects all further requests, including those with an id that was already accepted. */
     public synchronized void refuse(ErrorCode code) {
         refusal = code;
     }
@@ -34,7 +37,7 @@ public final class ObservedReplays {
         refusal = null;
     }
 
-    /** What was granted to a name. */
+    /** Returns the request that was accepted for a replay id, or null. */
     public synchronized @Nullable ReplayRequest granted(String replayId) {
         return granted.get(replayId);
     }
@@ -43,7 +46,7 @@ public final class ObservedReplays {
         return granted.size();
     }
 
-    /** Each request, in order: its name, and how many sessions the endpoint had then. */
+    /** Returns each request in order, as its replay id and the endpoint's session count at that time. */
     public synchronized List<String> asked() {
         return List.copyOf(asked);
     }

@@ -10,7 +10,7 @@ public record SampleDelivery(
         implements Delivery {
     private static final long ORIGIN = 0x0123456789abcdefL;
 
-    /** The first attempt at a message. */
+    /** Returns the first delivery attempt of a message. */
     public static SampleDelivery of(Message message) {
         return new SampleDelivery(message, 1, message.senderTimestampMillis(), 0, 1);
     }

@@ -27,27 +27,27 @@ public final class ScriptedLive {
     private @Nullable Stream newest;
     private boolean down;
 
-    /** The direct messages published, in order. */
+    /** Returns the published direct messages, in order. */
     public synchronized List<Message> direct() {
         return List.copyOf(direct);
     }
 
-    /** What was subscribed to, in order. */
+    /** Returns the subscription requests, in order. */
     public synchronized List<LiveRequest> requests() {
         return List.copyOf(requests);
     }
 
-    /** From now on nobody can subscribe. */
+    /** Makes new subscriptions fail with {@code VPN_DOWN}. */
     public synchronized void down() {
         down = true;
     }
 
-    /** And from now on everybody can. */
+    /** Accepts new subscriptions again. */
     public synchronized void up() {
         down = false;
     }
 
-    /** The newest subscriber's. */
+    /** Returns the stream of the newest subscription. */
     public synchronized Stream stream() {
         return Objects.requireNonNull(newest);
     }
@@ -80,7 +80,7 @@ public final class ScriptedLive {
         }
     }
 
-    /** One subscriber's stream. */
+    /** The event stream of one subscription. */
     public static final class Stream implements LiveSubscription {
         private final Runnable ready;
         private final ArrayDeque<LiveEvent> events = new ArrayDeque<>();
@@ -92,7 +92,7 @@ public final class ScriptedLive {
             this.ready = ready;
         }
 
-        /** A text on subject {@code s}, guaranteed, whose id is its seq in epoch 1. */
+        /** Adds a guaranteed update on subject {@code s} in epoch 1. Its message id equals {@code seq}. */
         public void update(String text, long seq) {
             received(LiveMessageType.UPDATE, text, seq, 0);
         }
@@ -124,7 +124,7 @@ public final class ScriptedLive {
             }
         }
 
-        /** The broker ends it after what is there. */
+        /** Ends the subscription after the queued events, as the broker would. */
         public void end(String reason) {
             synchronized (this) {
                 endReason = reason;

@@ -17,8 +17,8 @@ import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A container that delivers to a listener as WildFly 39 does, with the real transaction manager: the transaction begins in
- * beforeDelivery, and a listener's exception does not mark it.
+ * A container that delivers to a listener as WildFly 39 does, with the real transaction manager. The transaction begins
+ * in {@code beforeDelivery}, and an exception from the listener does not mark it for rollback.
  */
 public final class TestContainer implements MessageEndpointFactory {
     private final TransactionManager manager;
@@ -39,17 +39,17 @@ public final class TestContainer implements MessageEndpointFactory {
         return this;
     }
 
-    /** From now on there is no endpoint to be had; null ends it. */
+    /** Makes {@code createEndpoint} throw the given exception. Null restores normal behaviour. */
     public synchronized void refuseEndpoints(@Nullable UnavailableException e) {
         unavailable = e;
     }
 
-    /** From now on beforeDelivery begins the transaction and then fails; null ends it. */
+    /** Makes {@code beforeDelivery} begin the transaction and then fail. Null restores normal behaviour. */
     public synchronized void failBefore(@Nullable Exception e) {
         beforeFails = e;
     }
 
-    /** What was called, in order: {@code before}, {@code onMessage}, {@code after}, {@code release}. */
+    /** Returns the calls in order: {@code before}, {@code onMessage}, {@code after}, {@code release}. */
     public synchronized List<String> calls() {
         return List.copyOf(calls);
     }

@@ -3,7 +3,7 @@ package io.reprise.broker.ra.fake;
 import java.nio.charset.StandardCharsets;
 import javax.transaction.xa.Xid;
 
-/** Branch identities by hand; each call makes a new object. */
+/** An {@link Xid} built from two strings. Each call to {@link #of} returns a new instance. */
 public record Xids(String globalId, String qualifier) implements Xid {
     public static Xid of(String globalId) {
         return new Xids(globalId, "branch");

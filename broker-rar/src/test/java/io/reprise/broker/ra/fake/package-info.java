@@ -1,4 +1,7 @@
-/** The seam by hand: a broker in memory whose outcomes a test scripts. */
+/**
+ * Test doubles for the adapter: decorators that observe and script an in-memory broker, and stand-ins for the
+ * container.
+ */
 @NullMarked
 package io.reprise.broker.ra.fake;
 

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** When an activation takes nothing: after failures in a row, or because an administrator says so. */
+/** Tests the pausing of an activation, after consecutive failures or by an administrator. */
 class ActivationPauseTest {
     private static final Instant NOW = Instant.parse("2026-11-30T08:00:00Z");
 
@@ -386,7 +386,7 @@ class ActivationPauseTest {
         inbound.activate(bean, spec);
     }
 
-    /** Sessions that rest after a failure try again so often; what waits for longer is over too. */
+    /** Lets all pending delays elapse and runs the resulting tasks, the given number of times. */
     private void letSessionsTry(int times) {
         works.runAll();
         for (int i = 0; i < times; i++) {

@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
-/** The page on activation properties, made from their declaration. */
+/** Generates docs/activation-properties.md from {@link ActivationProperty}. */
 final class ActivationPropertiesPage {
     private ActivationPropertiesPage() {}
 

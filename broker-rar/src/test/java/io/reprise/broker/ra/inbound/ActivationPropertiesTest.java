@@ -307,7 +307,7 @@ class ActivationPropertiesTest {
                         Introspector.getBeanInfo(RepriseActivationSpec.class).getPropertyDescriptors())
                 .filter(descriptor -> descriptor.getWriteMethod() != null)
                 .map(PropertyDescriptor::getName)
-                // Unlike JavaBeans, WildFly always lowers the first letter.
+                // Unlike JavaBeans, WildFly always converts the first letter to lower case.
                 .map(name -> Character.toLowerCase(name.charAt(0)) + name.substring(1))
                 .toList();
 

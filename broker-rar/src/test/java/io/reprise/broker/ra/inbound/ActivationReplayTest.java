@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Activations that want a replay [spec 2.5, 4.1]. */
+/** Tests activations that request a replay. */
 class ActivationReplayTest {
     @RegisterExtension
     private final ObservedBroker broker = new ObservedBroker();

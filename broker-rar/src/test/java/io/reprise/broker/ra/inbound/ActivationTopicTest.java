@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Beans on a topic without durable subscription: from a temporary endpoint, or live [spec 3.4]. */
+/** Tests beans on a topic without a durable subscription. They use a temporary endpoint or a live subscription. */
 class ActivationTopicTest {
     @RegisterExtension
     private final ObservedBroker broker = new ObservedBroker();

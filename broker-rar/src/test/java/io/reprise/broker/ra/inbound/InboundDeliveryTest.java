@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Activations from the container's call to the bean and back, over a broker in memory. */
+/**
+ * Tests activations on an in-memory broker, from the container's call to the bean's delivery. A {@code trap} prefix
+ * refers to a numbered item of WILDFLY.md.
+ */
 class InboundDeliveryTest {
     @RegisterExtension
     private final ObservedBroker broker = new ObservedBroker();
@@ -119,7 +122,7 @@ class InboundDeliveryTest {
         assertThat(broker.health("adapter").up()).isTrue();
     }
 
-    /** A later report could overwrite that of a session which has already lost its queue. */
+    /** If the report came later, it could overwrite that of a session that has already lost its queue. */
     @Test
     void reportsItselfHealthyBeforeItsSessionsStart() throws Exception {
         List<Boolean> healthyAtStart = new ArrayList<>();

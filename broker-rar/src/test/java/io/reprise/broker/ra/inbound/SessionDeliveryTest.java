@@ -42,7 +42,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** One session between a queue in memory and a container with the real transaction manager; the numbers are those of WILDFLY.md. */
+/**
+ * Tests one session between an in-memory queue and a container with the real transaction manager. A {@code trap} prefix
+ * refers to a numbered item of WILDFLY.md.
+ */
 class SessionDeliveryTest {
     private final TransactionManager manager = TestTransactions.manager();
 
@@ -509,7 +512,10 @@ class SessionDeliveryTest {
         }
     }
 
-    /** As WildFly's interceptor does it: thrown before the bean's own code, the transaction active and unmarked. */
+    /**
+     * Throws like WildFly's interceptor during undeployment: before the bean's code runs, with the transaction active
+     * and not marked for rollback.
+     */
     private static final class Undeploying implements MessageListener {
         @Override
         public void onMessage(Message message) {

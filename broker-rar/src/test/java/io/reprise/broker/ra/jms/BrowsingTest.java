@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import org.junit.jupiter.api.Test;
 
-/** A browser sees what is there and leaves it there. */
+/** Tests that a queue browser lists messages without consuming them. */
 class BrowsingTest extends ClientFixture {
     private static List<String> texts(Enumeration<?> messages) throws JMSException {
         List<String> texts = new ArrayList<>();

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.concurrent.Executors;
 
 /**
- * What the client API costs together with the engine on an in-memory store, in microseconds a call.
- * Run it from the module's test class path.
+ * Measures the client API together with the engine on an in-memory store, in microseconds per call. Run it from the
+ * module's test class path.
  */
 @SuppressWarnings("SystemOut")
 public final class ClientCost {
@@ -67,7 +67,7 @@ public final class ClientCost {
         System.out.printf("%-32s %8.2f us%n", what, (System.nanoTime() - start) / 1000.0 / times);
     }
 
-    /** One unit of what is measured. */
+    /** The operation to measure. */
     private interface Step {
         void run() throws JMSException;
     }

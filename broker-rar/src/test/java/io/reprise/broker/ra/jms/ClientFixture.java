@@ -14,9 +14,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A broker in memory with a queue {@code orders}, and one started connection to it. */
+/** An in-memory broker with the queue {@code orders}, and one started connection to it. */
 public abstract class ClientFixture {
-    /** Longer than any of these tests may take, in milliseconds: who waits so long has failed. */
+    /** A timeout that expires only in a failing test. */
     public static final long LONG = 10_000;
 
     @RegisterExtension
@@ -55,7 +55,7 @@ public abstract class ClientFixture {
         }
     }
 
-    /** The message as the 42nd of publisher gauge-7. */
+    /** Sets publisher id {@code gauge-7} and sequence number 42 on the message. */
     public static Message stamped(Message message) throws JMSException {
         message.setStringProperty("JMS_Reprise_PublisherId", "gauge-7");
         message.setLongProperty("JMS_Reprise_PublisherSequence", 42);
@@ -70,7 +70,7 @@ public abstract class ClientFixture {
         return text(consumer.receive(LONG));
     }
 
-    /** What waits on the queue, each as {@code text:failed attempts}. */
+    /** Returns the messages that wait on the queue, each as {@code text:failed attempts}. */
     public String waiting() {
         return String.join(" ", vpn.queue("orders").waiting());
     }

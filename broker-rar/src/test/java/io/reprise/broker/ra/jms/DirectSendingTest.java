@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Direct sending: by a property of the message, or as the connection's default [spec 1.5, 4.2]. */
+/** Tests direct sends, selected by a message property or by the connection's default. */
 final class DirectSendingTest extends ClientFixture {
     private static final String MODE = "JMS_Reprise_DeliveryMode";
     private final RepriseTopic topic = new RepriseTopic("t");

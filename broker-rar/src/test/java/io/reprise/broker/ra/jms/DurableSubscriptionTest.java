@@ -18,7 +18,7 @@ import jakarta.jms.Session;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Durable subscriptions are topic endpoints. */
+/** Tests durable subscriptions, which are implemented as topic endpoints. */
 class DurableSubscriptionTest extends ClientFixture {
     private final RepriseTopic quakes = new RepriseTopic("quakes/>");
 

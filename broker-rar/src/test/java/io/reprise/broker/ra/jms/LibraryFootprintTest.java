@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What of the client library comes along; the other tests of this package run the same way. */
+/** Checks which threads the Qpid JMS client library starts. */
 final class LibraryFootprintTest extends ClientFixture {
     @Test
     void connectionHasOneThreadOfItsOwnWithTheLoaderOfTheAdapter() throws JMSException {

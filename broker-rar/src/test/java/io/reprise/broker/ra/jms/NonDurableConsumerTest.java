@@ -18,7 +18,10 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Consumers of a topic without durable subscription: a temporary topic endpoint, with acknowledgements and redelivery [spec 3.4]. */
+/**
+ * Tests topic consumers without a durable subscription. They use a temporary topic endpoint, with acknowledgements and
+ * redelivery.
+ */
 class NonDurableConsumerTest extends ClientFixture {
     private final RepriseTopic quakes = new RepriseTopic("quakes/>");
     private Session session;

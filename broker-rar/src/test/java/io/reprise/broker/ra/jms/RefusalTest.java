@@ -16,7 +16,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What isn't built is refused by name, and nothing is bound. */
+/** Tests that unsupported features and invalid arguments are rejected with a descriptive error. */
 final class RefusalTest extends ClientFixture {
     private Session session;
 

@@ -26,7 +26,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a send does and what it answers [spec 1.5]. */
+/** Tests what a send stores and how it reports its outcome. */
 final class SendingTest extends ClientFixture {
     private Session session;
     private MessageProducer producer;

@@ -18,7 +18,9 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Temporary queues and topics: their connection's, and gone with it [JMS 3.1 §6.2.2]. */
+/**
+ * Tests temporary queues and topics, which belong to one connection and are deleted when it closes [JMS 3.1 §6.2.2].
+ */
 class TemporaryDestinationTest extends ClientFixture {
     private Session session;
 
@@ -33,7 +35,7 @@ class TemporaryDestinationTest extends ClientFixture {
         session.createProducer(to).send(request);
     }
 
-    /** Another connection takes a request from {@code orders} and answers it. */
+    /** Receives a request from {@code orders} on another connection, replies to it and returns the request. */
     private Message answer() throws JMSException {
         try (Connection server = factory.createConnection()) {
             server.start();

@@ -1,2 +1,2 @@
-/** The Jakarta Messaging face over a broker in memory. */
+/** Tests of the Jakarta Messaging API on an in-memory broker. */
 package io.reprise.broker.ra.jms;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A live subscriber as a flow [spec 3.4]. */
+/** Tests {@link LiveFlow}, which presents a live subscription as a flow. */
 class LiveFlowTest {
     private static final Duration LONG = Duration.ofSeconds(10);
 

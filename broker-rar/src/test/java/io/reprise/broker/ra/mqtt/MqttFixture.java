@@ -116,7 +116,7 @@ abstract class MqttFixture {
         return engine.administration().endpointStatistics(EndpointKind.QUEUE, SessionQueues.nameOf(clientId));
     }
 
-    /** Imports members of the default VPN's definition, in which ' stands for a quotation mark. */
+    /** Imports members of the default VPN's definition. Single quotes in the JSON stand for double quotes. */
     void define(String members) {
         String document =
                 ("{'definitionsVersion':1,'msgVpns':[{'msgVpnName':'default'," + members + "}]}").replace('\'', '"');

@@ -12,7 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class MqttSyntaxTest extends MqttFixture {
-    /** The fault, the first byte, the rest, the reason code of version 5. */
+    /** Columns: the fault, the packet's first byte, its remaining bytes, and the MQTT 5 reason code. */
     private static final String INVALID = """
         second CONNECT             | 10 | 00044d515454 05 02 0000 00 0000 | 82
         packet type 0              | 00 |                                 | 81
@@ -47,7 +47,7 @@ class MqttSyntaxTest extends MqttFixture {
         expiry after none          | e0 | 00 05 1100000001                | 82
         """;
 
-    /** The fault, CONNECT after the protocol name, the answer. */
+    /** Columns: the fault, the CONNECT packet after the protocol name, and the expected response. */
     private static final String REFUSED = """
         unknown level               | 06 02 0000 000161                  | CONNACK 0001
         reserved flag               | 04 03 0000 000161                  | CLOSED

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The factory as the container's pool uses it. */
+/** Tests the managed connection factory as the container's pool uses it. */
 class ManagedConnectionFactoryTest {
     private static final SessionRequest REQUEST = new SessionRequest(Login.NONE);
 

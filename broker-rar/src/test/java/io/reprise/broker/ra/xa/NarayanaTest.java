@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What WildFly's transaction manager really does with the resource. */
+/** Tests the XA resource with Narayana, WildFly's transaction manager. */
 class NarayanaTest {
     private final TransactionManager manager = TestTransactions.manager();
 

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** What an application learns from WildFly's transaction manager when a fault interrupts its one-phase commit. */
+/** Tests the outcome that WildFly's transaction manager reports when a fault interrupts a one-phase commit. */
 class OnePhaseOutcomeTest implements TransactionHost {
     private static final String COMMITTED = "committed";
     private static final String ROLLED_BACK = "RollbackException";

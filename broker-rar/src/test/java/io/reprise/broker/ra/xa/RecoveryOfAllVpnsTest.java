@@ -22,7 +22,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The server recovers by a connection factory, which is one VPN's, what beans have done in all of them. */
+/**
+ * The server runs XA recovery through a connection factory, which belongs to one VPN. It must still recover the
+ * branches that beans prepared in every VPN.
+ */
 class RecoveryOfAllVpnsTest {
     private static final CommitOutcome DOWN = new CommitOutcome.Rejected(ErrorCode.VPN_DOWN, "down");
 
@@ -74,7 +77,10 @@ class RecoveryOfAllVpnsTest {
         assertThat(registry.size()).isZero();
     }
 
-    /** Else the transaction manager would forget a decision whose branch it just didn't see, and undo that branch later. */
+    /**
+     * With a partial list, the transaction manager would forget its decision on an unlisted branch and roll that branch
+     * back later.
+     */
     @Test
     void listsNothingIfOneVpnCantTell() throws Exception {
         prepareOfAnEarlierLife(home, "1");

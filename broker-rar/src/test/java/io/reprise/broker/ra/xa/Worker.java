@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** A participant by hand that notes what it is told. */
+/** A branch participant that records its callbacks. */
 final class Worker implements BranchParticipant {
     final List<String> told = new CopyOnWriteArrayList<>();
     private @Nullable Branch branch;

@@ -18,7 +18,7 @@ class EntityTagsTest {
         return EntityTags.parse("If-Match", List.of(lines));
     }
 
-    /** The table of RFC 9110 §8.8.3.2, and lists of such. */
+    /** Covers the table in RFC 9110 §8.8.3.2, and lists of entity tags. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             "1"                  | true  | true

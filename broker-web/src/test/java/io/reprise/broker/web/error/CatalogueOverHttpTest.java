@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Every error of the catalogue as HTTP answers it, whoever below refuses with it; those that requests alone can provoke are provoked
- * on a real server (ErrorsOverHttpIT).
+ * Tests the HTTP response for every error code, by injecting it at the SPI. {@code ErrorsOverHttpIT} uses a real server
+ * for the errors that a request alone can cause.
  */
 class CatalogueOverHttpTest {
     private static final String TEXT = "what failed: its value; allowed: others";

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Headers that the HTTP layer itself can't read are the caller's fault, not the broker's. */
+/** Tests that headers which the HTTP layer cannot parse never cause a 500 response. */
 class MalformedHeadersTest {
     @RegisterExtension
     final HttpServer server = new HttpServer();

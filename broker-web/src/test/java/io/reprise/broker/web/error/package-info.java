@@ -1,4 +1,4 @@
-/** How errors are answered. */
+/** Tests of error responses. */
 @NullMarked
 package io.reprise.broker.web.error;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code GET /rest/consume} of spec 3.3. */
+/** Tests {@code GET /rest/consume} (see docs/live-http.md). */
 class ConsumeTest {
     private static final String CONSUME = "rest/consume?subject=/a";
 

@@ -42,12 +42,12 @@ final class EventSource implements AutoCloseable {
         return response;
     }
 
-    /** The next event, waited for. */
+    /** Waits for the next event. */
     Event next() throws IOException {
         return Objects.requireNonNull(nextOrEnd(), "the stream has ended");
     }
 
-    /** The same; null if the stream ends before. */
+    /** Waits for the next event, and returns null if the stream ends first. */
     @Nullable
     Event nextOrEnd() throws IOException {
         String name = "";
@@ -67,7 +67,7 @@ final class EventSource implements AutoCloseable {
         return null;
     }
 
-    /** Waits for one comment more. */
+    /** Waits for the next keep-alive comment. */
     void awaitComment() throws IOException {
         String line = lines.readLine();
         while (!":".equals(line)) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code POST /rest/produce} and {@code DELETE /rest/snapshot} of spec 3.3. */
+/** Tests {@code POST /rest/produce} and {@code DELETE /rest/snapshot} (see docs/live-http.md). */
 class ProduceTest {
     private static final String PRODUCE = "rest/produce?subject=/Stocks/NYSE/IBM";
 

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
-/** A client of {@code /rest/ws}. Frames are written with ' for quotation marks. */
+/** A client of {@code /rest/ws}. Single quotes in the frames that it sends stand for double quotes. */
 final class SocketClient implements WebSocket.Listener, AutoCloseable {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
@@ -65,7 +65,7 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
         return frames.take();
     }
 
-    /** The same as text. */
+    /** Waits for the next reply and returns it as text. */
     String nextText() throws InterruptedException {
         String frame = frames.take();
         while (frame.contains("\"ALIVE\"")) {
@@ -85,7 +85,7 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
         return null;
     }
 
-    /** With which code it is closed, waited for. */
+    /** Waits until the socket is closed and returns the close code. */
     int closeCode() {
         return closed.join();
     }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code /rest/ws} of spec 3.4. */
+/** Tests the WebSocket API at {@code /rest/ws} (see docs/live-http.md). */
 @Timeout(60)
 class SocketTest {
     @RegisterExtension
@@ -215,7 +215,7 @@ class SocketTest {
         }
     }
 
-    /** Often, as what it got before may be under way just then. */
+    /** Repeated, because the subscription's end races with the write of the preceding message. */
     @RepeatedTest(30)
     void closesSoThatTheClientRecoversWhenTheBrokerEndsOneSubscription() throws Exception {
         try (SocketClient client = SocketClient.open(server.as("client"), "")) {

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What streams and uploads hold is charged to the memory budget, and freed when they are shed. */
+/**
+ * Tests that the buffers of streams and uploads are charged to the memory budget, and freed when their clients are
+ * disconnected.
+ */
 @Timeout(60)
 class StreamMemoryTest {
     @RegisterExtension

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 record Subjects(TestEngine engine) {
     /** A subscription in the engine. */
     record Subscribed(LiveRequest request, LiveSubscription stream, Spy spy) {
-        /** Ends it from the broker's side. */
+        /** Ends the subscription from the broker's side. */
         void end(String reason) {
             ((Revocable) stream).revoke(reason);
         }
@@ -63,7 +63,10 @@ record Subjects(TestEngine engine) {
                 .replace('\'', '"');
     }
 
-    /** Waits until earlier messages are in their subscribers' buffers: the engine answers a read only after them. */
+    /**
+     * Waits until earlier messages are in their subscribers' buffers. The engine answers a read only after dispatching
+     * them.
+     */
     void awaitDispatch() {
         live().snapshot(TopicName.of("/any"));
     }
@@ -77,7 +80,7 @@ record Subjects(TestEngine engine) {
         engine.advance(Duration.ofHours(1));
     }
 
-    /** All successful subscriptions, oldest first. */
+    /** Returns all successful subscriptions, oldest first. */
     List<Subscribed> subscriptions() {
         return engine.spy()
                 .calls(LiveSubjects.class, "subscribe")

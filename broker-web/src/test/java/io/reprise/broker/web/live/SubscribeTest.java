@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code GET /rest/subscribe} of spec 3.4. */
+/** Tests the server-sent events of {@code GET /rest/subscribe} (see docs/live-http.md). */
 @Timeout(60)
 class SubscribeTest {
     private static final String SUBSCRIBE = "rest/subscribe?subject=/a";
@@ -205,7 +205,7 @@ class SubscribeTest {
 
             for (int seq = 1; seq <= 200; seq++) {
                 subjects.publish("/large", "x".repeat(100_000));
-                if (seq % 10 == 0) { // a stream that polled regardless of its connection would keep up
+                if (seq % 10 == 0) { // a stream that ignored back pressure would keep up and never end
                     server.awaitIdle();
                     subjects.publish("/a", "u" + seq);
                     assertThat(other.next().data()).contains("\"u" + seq + "\"");
@@ -219,7 +219,9 @@ class SubscribeTest {
         }
     }
 
-    /** The receive buffer of a socket and the server's send buffer are small beside what the test gives. */
+    /**
+     * Opens a stream that is never read. The socket buffers are small compared with the data that the test publishes.
+     */
     private Socket openAndNeverRead(String path) throws Exception {
         URI root = server.as("admin").root();
         Socket socket = new Socket();

@@ -36,7 +36,7 @@ import net.jqwik.api.Provide;
 import org.apache.qpid.jms.message.JmsMessage;
 import org.junit.jupiter.api.Test;
 
-/** Messages through the stored form and back: nothing is lost, nothing leaks. */
+/** Tests that JMS messages survive conversion to the stored form and back, and share no mutable state with it. */
 final class ConversionTest {
     private final MessageFactory factory =
             new MessageFactory(new ClientMessageContext(DeserializationAllowList.EVERYTHING));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Messages and destinations of other providers are converted when they are sent [JMS 3.1 §3.12]. */
 final class ForeignMessageTest extends ClientFixture {
-    /** What was set on a foreign message; its getters answer from it. */
+    /** The values set on the foreign message, which its getters return. */
     private final Map<String, Object> fields = new HashMap<>();
 
     private TextMessage foreign(String text) {

@@ -11,8 +11,8 @@ import jakarta.jms.TextMessage;
 import org.apache.qpid.jms.message.JmsTextMessage;
 
 /**
- * What one message costs in the Jakarta Messaging face, in nanoseconds and bytes of heap, printed; the figures in docs/adr/0002. Run
- * it from the module's test class path.
+ * Measures the time and heap allocation per message in the Jakarta Messaging layer. The results are in docs/adr/0002.
+ * Run it from the module's test class path.
  */
 @SuppressWarnings("SystemOut")
 public final class MessageCost {
@@ -81,7 +81,7 @@ public final class MessageCost {
         System.out.printf("%-45s %6d ns %6d bytes%n", what, nanos / ROUND, bytes / ROUND);
     }
 
-    /** One unit of what is measured. */
+    /** The operation to measure. */
     private interface Step {
         void run() throws JMSException;
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Consumers that ask for a replay by their destination's options. */
+/** Tests consumers that request a replay through options in the destination name. */
 public class DestinationOptionsTest extends ClientFixture {
     private static final ReplicationGroupMsgId ID = new ReplicationGroupMsgId(7, 42);
     private Session session;

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Consumers that are live subscribers, by the options of their topic [spec 3.4]. */
+/** Tests consumers that become live subscribers through options in the topic name. */
 final class LiveConsumerTest extends ClientFixture {
     private Session session;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What counts as done, and what returns with which count [spec 4.3]. */
+/** Tests the acknowledge modes: when a message is consumed, and with which delivery count it returns. */
 public class AcknowledgingTest extends ClientFixture {
     @Test
     void autoAcknowledgesEachMessageWhenItIsReceived() throws JMSException {
@@ -68,7 +68,7 @@ public class AcknowledgingTest extends ClientFixture {
         assertThat(vpn.committed()).hasSize(4);
     }
 
-    /** A Dups-ok session whose acknowledgements of two messages are under way. */
+    /** Returns a DUPS_OK session with two acknowledgements still pending. */
     private Session acknowledgingTwo() throws JMSException {
         put("a", "b");
         vpn.hold();

@@ -13,7 +13,7 @@ import jakarta.jms.Session;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A connection in a transaction that somebody else decides. */
+/** Tests a connection that is enlisted in an externally managed transaction. */
 final class ConnectionBranchTest extends ClientFixture {
     private final WorkUnit unit = new WorkUnit();
     private ConnectionBranch branch;

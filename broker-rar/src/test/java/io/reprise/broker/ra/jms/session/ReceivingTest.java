@@ -17,7 +17,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
-/** When a receive waits, and what ends it. */
+/** Tests when a receive blocks and which events end it. */
 public class ReceivingTest extends ClientFixture {
     private final BlockingQueue<String> results = new LinkedBlockingQueue<>();
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A receive while its connection is stopped and started; the library's part is played by a script. */
+/** Tests a receive while its connection is stopped and started. A script replaces the Qpid JMS consumer. */
 @Timeout(60)
 final class StartGateTest {
     private final StartGate gate = new StartGate();
@@ -33,7 +33,10 @@ final class StartGateTest {
         return String.valueOf(received);
     }
 
-    /** Found: the library had the message in its stopped queue, and the connection was open again when that was looked at. */
+    /**
+     * Qpid JMS returns null while the connection is stopped, even if it has a message. The receive must retry although
+     * the connection has been started again by the time it checks.
+     */
     @Test
     void goesOnAfterAStopAndAStartMeanwhile() throws JMSException {
         meanwhile.addAll(List.of(

@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A session's own transaction. */
+/** Tests a session's local transaction. */
 public class TransactedSessionTest extends ClientFixture {
     private Session session;
     private MessageConsumer consumer;
@@ -50,7 +50,7 @@ public class TransactedSessionTest extends ClientFixture {
         assertThat(waiting()).isEqualTo("b:0 c:0");
     }
 
-    /** Whoever commits the unit may be another user. */
+    /** The user is recorded at the send, because another user may commit the work unit. */
     @Test
     void whatIsSentIsTheMessageOfWhoSendsIt() throws JMSException {
         broker.shared(Credentials.class, Credentials::new)
