@@ -1,4 +1,4 @@
-/** What the tests of this module share: a broker in memory behind the real HTTP stack. */
+/** Shared fixtures of this module's tests: an in-memory broker behind the real HTTP stack. */
 @NullMarked
 package io.reprise.broker.web;
 

@@ -36,7 +36,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Jakarta Messaging over the engine on a real database, without a server. */
+/** Tests Jakarta Messaging against the engine and a real database, without an application server. */
 final class EmbeddedBrokerTest extends EmbeddedFixture {
     @Test
     void everyKindOfMessageArrives() throws JMSException {

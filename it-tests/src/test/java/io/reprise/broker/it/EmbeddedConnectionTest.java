@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The life of unmanaged connections, and the options of the embedded broker. */
+/** Tests the lifecycle of unmanaged connections and the options of the embedded broker. */
 final class EmbeddedConnectionTest extends EmbeddedFixture {
     @Test
     void clientIdIsUniqueAcrossFactoriesAndVisibleAtOnce() throws Exception {

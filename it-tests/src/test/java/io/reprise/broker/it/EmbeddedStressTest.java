@@ -23,7 +23,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
-/** Many at once on one queue, failing now and then: each message once, each failure counted. */
+/**
+ * Runs concurrent senders and randomly failing receivers on one queue. Each message must be processed once, and each
+ * failure counted.
+ */
 final class EmbeddedStressTest extends EmbeddedFixture {
     private static final int SENDERS = 4;
     private static final int RECEIVERS = 6;
@@ -76,7 +79,9 @@ final class EmbeddedStressTest extends EmbeddedFixture {
         return null;
     }
 
-    /** Receives until all is done, rolling back a fifth of what it gets, and now and then closing with work undone. */
+    /**
+     * Receives until all messages are processed. Rolls back some messages, and occasionally closes without committing.
+     */
     private Void receive(Random random) throws JMSException {
         while (done.size() < SENDERS * MESSAGES) {
             try (Connection own = broker.connectionFactory().createConnection();

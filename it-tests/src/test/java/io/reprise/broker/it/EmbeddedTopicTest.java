@@ -28,7 +28,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Temporary destinations, consumers of topics that don't last, direct sending and live subscribers, on the real engine. */
+/**
+ * Tests temporary destinations, non-durable topic consumers, direct messages and live subscribers on the real engine.
+ */
 class EmbeddedTopicTest extends EmbeddedFixture {
     private final String topic = "topics/" + UUID.randomUUID();
     private Session session;
@@ -53,7 +55,7 @@ class EmbeddedTopicTest extends EmbeddedFixture {
         return session.createConsumer(session.createTopic(topic + "?" + options));
     }
 
-    /** {@code TYPE text}, with {@code lost} if any were. */
+    /** Returns {@code TYPE text}, followed by {@code lost} if earlier messages were discarded. */
     private static String told(Message message) throws JMSException {
         return message.getStringProperty("JMS_Reprise_MessageType") + " " + text(message)
                 + (message.propertyExists("JMS_Reprise_Discarded") ? " lost" : "");
@@ -201,7 +203,7 @@ class EmbeddedTopicTest extends EmbeddedFixture {
         assertThat(next(consumer).getStringProperty("JMS_Reprise_Recovery")).isEqualTo("DATA_RESYNC");
     }
 
-    /** The table of spec 1.5. */
+    /** A direct message is promoted for a queue, and a guaranteed message is demoted for a live subscriber. */
     @Test
     void modesChangeOnTheWayAsTheTableSays() throws JMSException {
         broker.administration().addSubscription(EndpointKind.QUEUE, queue.getQueueName(), TopicFilter.of(topic));
@@ -290,7 +292,7 @@ class EmbeddedTopicTest extends EmbeddedFixture {
         assertThat(heard.get(LONG, TimeUnit.MILLISECONDS)).isEqualTo("UPDATE a");
     }
 
-    /** The seam: a snapshot, then every later number exactly once. */
+    /** Tests the transition to live messages: a snapshot, then every later sequence number exactly once. */
     @Test
     void whoComesWhileAPublisherRunsAtFullSpeedMissesNothingAndGetsNothingTwice() throws Exception {
         AtomicBoolean running = new AtomicBoolean(true);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code token=} of spec 3: a bearer credential in the address, for those who can't set a header. */
+/** Tests the {@code token} query parameter, which carries a bearer token for clients that cannot set a header. */
 class TokenTest {
     @RegisterExtension
     final HttpServer server = new HttpServer();

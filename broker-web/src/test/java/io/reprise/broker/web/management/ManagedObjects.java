@@ -35,21 +35,21 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The objects that answers of the management API hold, by the name of their schema in the OpenAPI document: what a new resource's
- * document needs beside its operations. Their attributes are the resources' own declarations.
+ * The object types that the management API returns, by schema name in the OpenAPI document. Register the type of a new
+ * resource here. The attributes come from the resources' own declarations.
  */
 public final class ManagedObjects {
     private ManagedObjects() {}
 
     /**
-     * One kind of object.
+     * One object type.
      *
-     * @param columns its attributes
-     * @param settings those of them that can be set, as declared
+     * @param columns all its attributes
+     * @param settings the declarations of the writable attributes
      */
     public record ManagedObject(Columns columns, Collection<Attribute<?>> settings) {}
 
-    /** All of them, by the name of their schema. */
+    /** Returns all object types by schema name. */
     public static Map<String, ManagedObject> bySchema() {
         Map<String, ManagedObject> objects = new LinkedHashMap<>();
         objects.put("MsgVpn", new ManagedObject(ConfigVpns.COLUMNS, VpnAttributes.ALL.all()));
@@ -101,7 +101,7 @@ public final class ManagedObjects {
         return objects;
     }
 
-    /** The collection's name as one of its objects has it in the names of schemas, e.g. {@code AclProfile}. */
+    /** Returns the capitalised singular of the collection's name, as used in schema names, e.g. {@code AclProfile}. */
     private static String word(ObjectKind kind) {
         String plural = kind.collection();
         return Character.toUpperCase(plural.charAt(0)) + plural.substring(1, plural.length() - 1);

@@ -256,7 +256,7 @@ class MonitorAndActionTest {
 
     @Test
     void listsAlarmsThatHoldAndThoseThatEnded() {
-        Alarms alarms = new Alarms(); // the engine would clear its own alarms, whose causes are absent
+        Alarms alarms = new Alarms(); // Use a separate instance: the engine would clear these alarms, because their causes do not exist.
         server.spy()
                 .intercept(
                         BrokerSpi.class,

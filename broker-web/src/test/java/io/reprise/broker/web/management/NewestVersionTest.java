@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A change that others outrun is tried again, others are not. */
+/** Tests that a change is retried after a concurrent modification, and after no other failure. */
 class NewestVersionTest {
     private int attempts;
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** CloudEvents over HTTP, as the project's own SDK sends and reads them, and as it never would (spec 5.2). */
+/** Tests CloudEvents over HTTP, both with the CloudEvents SDK and with requests that the SDK would never send. */
 class CloudEventTest {
     private static final String TOPIC = "rest/v1/default/TOPIC/events";
     private static final String STRUCTURED = "application/cloudevents+json";
@@ -91,7 +91,7 @@ class CloudEventTest {
         return properties;
     }
 
-    /** Attributes and extensions, as text. */
+    /** Returns the event's attributes and extensions as text. */
     private static Map<String, String> attributes(CloudEvent event) {
         Map<String, String> attributes = new java.util.TreeMap<>();
         event.getAttributeNames().forEach(name -> attributes.put(name, String.valueOf(event.getAttribute(name))));

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Requests as bytes: whole ones in odd frames, ones that break off, and headers that say two things (spec 5.2). */
+/** Tests raw HTTP requests: unusual framing, truncated requests and conflicting headers. */
 @Timeout(60)
 class RawRequestsTest {
     private static final String TOPIC = "rest/v1/default/TOPIC/a";
@@ -39,7 +39,7 @@ class RawRequestsTest {
         return socket;
     }
 
-    /** The answer up to the end of the connection, which the request asks for. */
+    /** Sends a request with {@code Connection: close} and returns everything that the server sends before it closes. */
     private String answer(String path, String headers, String body) throws IOException {
         try (Socket socket = sent(path, headers + "Connection: close\r\n\r\n" + body);
                 InputStream in = socket.getInputStream()) {
@@ -51,7 +51,7 @@ class RawRequestsTest {
         return server.engine().published();
     }
 
-    /** Whatever the server does about it, another request is served, and then it has been dealt with. */
+    /** Asserts that the server still serves requests, and that the earlier request had no effect. */
     private void assertNothingHappened() {
         assertThat(server.as("client").post(TOPIC, "the next").status()).isEqualTo(200);
         assertThat(published().stream().map(message -> new String(message.body(), StandardCharsets.UTF_8)))
@@ -78,7 +78,7 @@ class RawRequestsTest {
     void whatBreaksOffIsNoMessage(String rest) throws IOException {
         try (Socket socket = sent(TOPIC, rest)) {
             socket.shutdownOutput();
-            socket.getInputStream().readAllBytes(); // the server has dealt with it
+            socket.getInputStream().readAllBytes(); // wait until the server has handled the request
         }
         try (Socket socket = sent(TOPIC, rest)) {
             socket.setSoLinger(true, 0);

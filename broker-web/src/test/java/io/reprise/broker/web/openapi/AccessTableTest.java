@@ -22,7 +22,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Every operation tried by every role and by nobody, against {@code docs/access.md} (spec 5.4). */
+/**
+ * Calls every operation with every role and without credentials, and compares the result with {@code docs/access.md}.
+ */
 class AccessTableTest {
     private static final List<String> ROLES = List.of("browse", "client", "monitor", "operator", "admin");
     private static final Pattern ROW = Pattern.compile("\\| `(\\w+)` \\| `(\\w+) /(.*)` \\| (.*) \\|");
@@ -113,8 +115,8 @@ class AccessTableTest {
     }
 
     /**
-     * A stream never ends, and nobody knows a consumer's id beforehand: they are asked for with a parameter for which they are refused,
-     * once it is known who asks.
+     * Returns the path to call. A stream never ends and a consumer's id is not known in advance, so these requests get
+     * an unknown parameter, which the server rejects after authorization.
      */
     private static String path(ExampleRequest request) {
         boolean unasked = request.isStream() || request.path().contains("/consumers/");

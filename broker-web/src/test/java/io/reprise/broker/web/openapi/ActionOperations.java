@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Descriptions of the actions, with the schemas of what they take and tell. A new action gets its description here. */
+/** Describes the actions and the schemas of their requests and responses. Add the description of a new action here. */
 final class ActionOperations {
     private static final String TIME =
             " Unix seconds, an ISO 8601 time with an offset, or a negative duration (-PT20M).";

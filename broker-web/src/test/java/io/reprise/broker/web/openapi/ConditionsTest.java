@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The conditions of a call, {@code If-Match} and {@code If-None-Match} [RFC 9110 §13.1], on every operation of the document. */
+/** Tests {@code If-Match} and {@code If-None-Match} [RFC 9110 §13.1] on every operation of the OpenAPI document. */
 class ConditionsTest {
     private static final String IF_MATCH = "If-Match";
     private static final String IF_NONE_MATCH = "If-None-Match";
@@ -162,7 +162,7 @@ class ConditionsTest {
         return server.as("admin").json(request.verb(), request.path(), request.body(), headers);
     }
 
-    /** The version before, and so long a list that contains the version as a part of a tag. */
+    /** Returns a list of ETags that do not match {@code tag}, although each contains its value as a substring. */
     private static String otherThan(String tag) {
         String value = tag.substring(1, tag.length() - 1);
         return "\"x" + value + "\", \"x," + value + "\", \"" + value + ",x\"";

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Descriptions of definitions, exported and imported, and the schemas of what they take and answer. */
+/** Describes the export and import of definitions, and the schemas of their requests and responses. */
 final class DefinitionOperations {
     private static final String JSON = "application/json";
     private static final String EXAMPLE = "{'definitionsVersion':1,'msgVpns':[{'msgVpnName':'default'}]}";

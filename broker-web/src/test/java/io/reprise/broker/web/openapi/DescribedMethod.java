@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** A resource method with its description. */
 record DescribedMethod(ResourceMethod method, Description description) {
-    /** Methods that only refuse: there is nothing to describe. */
+    /** Methods that always return an error and are therefore left out of the document, each with the reason. */
     private static final Map<String, String> REFUSALS = Map.ofEntries(
             Map.entry("NotBuilt.get", "what is not built is refused by name"),
             Map.entry("NotBuilt.post", "what is not built is refused by name"),
@@ -22,7 +22,7 @@ record DescribedMethod(ResourceMethod method, Description description) {
             Map.entry("Subscriptions.change", "a subscription has nothing to change"),
             Map.entry("ConfigObjects.changeOwned", "an exception has nothing to change"));
 
-    /** Every method of the application that does something. */
+    /** Returns every resource method with its description, except the methods that always return an error. */
     static List<DescribedMethod> all() {
         Map<String, List<Description>> descriptions = descriptions();
         List<DescribedMethod> result = new ArrayList<>();

@@ -11,9 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the OpenAPI document says of one resource method beside what its annotations say. In texts and in names of schemas
- * {@code {Endpoint}}, {@code {endpoint}} and the like stand for what a path names, see {@link Words}. Filled while the tables of
- * descriptions are.
+ * The OpenAPI documentation of one resource method, beyond what its annotations provide. Texts and schema names may
+ * contain placeholders such as {@code {Endpoint}} and {@code {endpoint}}, which {@link PathPlaceholders} fills in from
+ * the path. An instance is modified only while the lists of descriptions are built.
  */
 final class Description {
     private final String method;
@@ -29,25 +29,25 @@ final class Description {
     private boolean versioned;
     private int status = 200;
 
-    /** What a method answers. */
+    /** The shape of a method's response. */
     sealed interface Answer {}
 
-    /** The envelope alone. */
+    /** The SEMP envelope without data. */
     record Done() implements Answer {}
 
-    /** The envelope with an object. */
+    /** The SEMP envelope with one object. */
     record OfObject(String schema, boolean selectable) implements Answer {}
 
-    /** The envelope with a page of a list. */
+    /** The SEMP envelope with one page of a list. */
     record OfList(String schema) implements Answer {}
 
-    /** Something else than the envelope. */
+    /** A response without the SEMP envelope. */
     record Plain(String mediaType, Schema<?> schema, String text, String example) implements Answer {}
 
     /**
-     * What a method takes.
+     * A method's request body.
      *
-     * @param example in which ' stands for a quotation mark
+     * @param example an example, written with ' in place of each double quote
      */
     record Body(String mediaType, String schema, String example) {}
 
@@ -57,7 +57,7 @@ final class Description {
     }
 
     /**
-     * Of a resource's method.
+     * Starts the description of a resource method.
      *
      * @param method class and method, e.g. {@code ConfigVpns.list}
      * @param summary one sentence
@@ -66,85 +66,85 @@ final class Description {
         return new Description(method, summary);
     }
 
-    /** The words that a variable of the path may be, where its template does not say so. */
+    /** Sets the allowed values of a path variable whose template does not list them. */
     Description words(String variable, String... allowed) {
         words.put(variable, List.of(allowed));
         return this;
     }
 
-    /** Answers with a page of such objects, and takes what every list takes. */
+    /** Declares that the method returns a page of objects and accepts the standard list parameters. */
     Description list(String schema) {
         answer = new OfList(schema);
         return this;
     }
 
-    /** Answers with such an object, and takes {@code select}. */
+    /** Declares that the method returns one object and accepts {@code select}. */
     Description object(String schema) {
         answer = new OfObject(schema, true);
         return this;
     }
 
-    /** Answers with what an action tells. */
+    /** Declares that the method returns an action's result, without {@code select}. */
     Description tells(String schema) {
         answer = new OfObject(schema, false);
         return this;
     }
 
-    /** Answers with something that is not in the envelope. */
+    /** Declares a response without the SEMP envelope. */
     Description plain(String mediaType, Schema<?> schema, String text, String example) {
         answer = new Plain(mediaType, schema, text, example);
         return this;
     }
 
-    /** Takes JSON of that schema. */
+    /** Declares a JSON request body with the given schema. */
     Description takes(String schema, String example) {
         body = new Body("application/json", schema, example);
         return this;
     }
 
-    /** Takes a body that is no JSON of ours. */
+    /** Declares a request body that is an arbitrary message payload. */
     Description takesPayload(String mediaType, String example) {
         body = new Body(mediaType, "", example);
         return this;
     }
 
-    /** Takes these in the query or the headers. */
+    /** Adds query or header parameters. */
     Description with(List<Parameter> more) {
         parameters.addAll(more);
         return this;
     }
 
-    /** The object has an {@code ETag}. */
+    /** Declares that the object has an {@code ETag}. */
     Description versioned() {
         versioned = true;
         return this;
     }
 
-    /** May be refused so, beside what every operation of its kind may be. */
+    /** Adds error codes to those that every operation of this kind can return. */
     Description refuses(ErrorCode... more) {
         errors.addAll(List.of(more));
         return this;
     }
 
-    /** Answers with that status; 204 is an answer without a body. */
+    /** Sets the status of a successful response. Status 204 has no body. */
     Description status(int other) {
         status = other;
         return this;
     }
 
-    /** There is no such operation where the path has all these words. */
+    /** Leaves out the path variants that contain all of the given segments. */
     Description butNot(String... together) {
         excluded.add(List.of(together));
         return this;
     }
 
-    /** Its name, where it is neither SEMP's nor the method's own. */
+    /** Sets the operation id, for an operation that is named neither by SEMP's convention nor after its method. */
     Description id(String own) {
         id = own;
         return this;
     }
 
-    /** Who may, where the method looks itself. */
+    /** Sets the allowed roles, for a method that checks them in code instead of by annotation. */
     Description roles(String... allowed) {
         roles = List.of(allowed);
         return this;

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The schemas of what answers lie in: SEMP's envelope, problem documents. Stateless. */
+/** The schemas that wrap responses: the SEMP envelope and problem documents. Stateless. */
 final class Envelopes {
     private Envelopes() {}
 
@@ -67,7 +67,7 @@ final class Envelopes {
         return schemas;
     }
 
-    /** The envelope of one object. */
+    /** Returns the envelope for one object. */
     static Schema<?> ofObject(String schema) {
         Fields fields = Fields.of("A " + schema + ".");
         if (hasCollections(schema)) {
@@ -79,7 +79,7 @@ final class Envelopes {
                 .schema();
     }
 
-    /** The envelope of a page of a list. */
+    /** Returns the envelope for one page of a list. */
     static Schema<?> ofList(String schema) {
         Fields fields = Fields.of("A page of a list of " + schema + ".");
         if (hasCollections(schema)) {

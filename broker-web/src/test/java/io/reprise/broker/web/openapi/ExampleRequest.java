@@ -13,20 +13,20 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The request that the document gives as an example of an operation.
+ * The example request that the OpenAPI document gives for an operation.
  *
- * @param path below {@code /reprise/}, with those parameters of the query that are required
+ * @param path relative to {@code /reprise/}, including the required query parameters
  * @param body empty if there is none
  */
 record ExampleRequest(Operation operation, String verb, String path, String body) {
-    /** What stands for ids that only the server knows. */
+    /** Replaces the placeholder for a message id, which only the server knows. */
     private static final String SOME_MESSAGE = "rmid1:00000-00000000001-00000000-00000001";
 
     static final OpenAPI DOCUMENT = OpenApiDocument.build();
 
     private static final List<ExampleRequest> ALL = List.copyOf(examples(DOCUMENT));
 
-    /** One for each operation. */
+    /** Returns one request for each operation. */
     static List<ExampleRequest> all() {
         return ALL;
     }
@@ -53,17 +53,17 @@ record ExampleRequest(Operation operation, String verb, String path, String body
         return operation.getExtensions().containsKey("x-streams");
     }
 
-    /** The path with one more parameter in the query. */
+    /** Returns the path with an additional query parameter. */
     String pathWith(String parameter) {
         return path + (path.contains("?") ? "&" : "?") + parameter;
     }
 
-    /** The names of the query's parameters. */
+    /** Returns the names of the parameters in the given location: {@code query}, {@code header} or {@code path}. */
     List<String> parameters(String in) {
         return parameters(operation, in).map(Parameter::getName).toList();
     }
 
-    /** The name of the schema of the JSON that it takes. */
+    /** Returns the schema name of the JSON request body, if there is one. */
     Optional<String> takes() {
         return Optional.ofNullable(operation.getRequestBody())
                 .map(body -> body.getContent().get("application/json"))

@@ -15,15 +15,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the attributes mean that are not settings: from the Javadoc of the records that hold the figures, and from {@code
- * field-texts.properties}, which goes first.
+ * Supplies the descriptions of attributes that are not settings. They come from the Javadoc of the statistics records
+ * and from {@code field-texts.properties}, which takes precedence.
  */
 final class FieldTexts {
     private static final Path MODEL =
             Path.of("..", "broker-model", "src", "main", "java", "io", "reprise", "broker", "model");
     private static final Path WEB = Path.of("src", "main", "java", "io", "reprise", "broker", "web");
 
-    /** The records with figures, by the schemas that show them. */
+    /** The source files of the statistics records, by the schema that exposes them. */
     private static final Map<String, List<Path>> RECORDS = Map.of(
             "MonitorMsgVpn",
             List.of(MODEL.resolve("management/VpnStatistics.java"), MODEL.resolve("live/LiveStatistics.java")),

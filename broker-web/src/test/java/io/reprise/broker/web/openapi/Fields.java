@@ -9,7 +9,7 @@ import io.swagger.v3.oas.models.media.StringSchema;
 import java.math.BigDecimal;
 import java.util.List;
 
-/** An object's schema, field by field. One thread. */
+/** Builds an object's schema field by field. Not thread-safe. */
 final class Fields {
     static final String REFERENCE = "#/components/schemas/";
 

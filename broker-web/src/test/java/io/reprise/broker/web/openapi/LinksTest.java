@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Whoever follows links finds everything: an object names each collection that the document has below it. */
+/** Tests that clients can navigate the API by links: each object links to every documented collection below it. */
 class LinksTest {
     private static final Pattern BELOW_AN_OBJECT = Pattern.compile("(SEMP/v2/\\w+/(?:\\w+/[^/]+/)*\\w+/[^/]+)/(\\w+)");
 
@@ -47,7 +47,7 @@ class LinksTest {
         assertThat(looked[0]).as("objects with something below them").isGreaterThan(10);
     }
 
-    /** What is below an object, by the object's path; both as examples. */
+    /** Returns the names of the child collections by the example path of their parent object. */
     private static Map<String, List<String>> collections() {
         Map<String, List<String>> result = new TreeMap<>();
         for (ExampleRequest request : ExampleRequest.all()) {

@@ -7,7 +7,7 @@ import io.swagger.v3.oas.models.media.IntegerSchema;
 import io.swagger.v3.oas.models.media.Schema;
 import java.util.List;
 
-/** Descriptions of the resources under {@code SEMP/v2/config} and {@code monitor}. A new resource's methods get theirs here. */
+/** Describes the resources under {@code SEMP/v2/config} and {@code monitor}. Add the methods of a new resource here. */
 final class ManagementOperations {
     static final String EMPTY = "{}";
     private static final String VERSION = "Without If-Match, the change applies to the latest version.";

@@ -18,7 +18,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Descriptions of sending, of subjects, health and this document. A new resource outside {@code SEMP/v2} gets its description here. */
+/**
+ * Describes publishing, subjects, health checks and the OpenAPI resource. Add a new resource outside {@code SEMP/v2}
+ * here.
+ */
 final class MessagingOperations {
     private static final String JSON = "application/json";
 

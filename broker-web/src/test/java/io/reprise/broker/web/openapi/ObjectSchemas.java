@@ -15,8 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The schemas of the management API's objects, from what their resources declare. A setting's default is told in words: as {@code
- * default} it would be wrong for PATCH, and for answers that {@code select} has made smaller. Stateless.
+ * Builds the schemas of the management API's objects from the resources' declarations. Stateless.
+ *
+ * <p>A setting's default appears in its description. As a schema {@code default}, it would be wrong for PATCH, and for
+ * responses from which {@code select} removed the attribute.
  */
 final class ObjectSchemas {
     private ObjectSchemas() {}
@@ -89,7 +91,7 @@ final class ObjectSchemas {
         return type.allowed().startsWith("none, ") ? new Schema<>() : new StringSchema();
     }
 
-    @SuppressWarnings("unchecked") // the constants are of the choice's own enum
+    @SuppressWarnings("unchecked") // the constants belong to the choice's enum type
     private static <E extends Enum<E>> String word(AttributeType.Choice<E> choice, Enum<?> value) {
         return choice.word().apply((E) value);
     }

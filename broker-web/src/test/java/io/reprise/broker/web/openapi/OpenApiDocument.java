@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The whole document: every resource method on each of its paths, the streams, and the schemas and refusals that they name. One thread. */
+/**
+ * Builds the OpenAPI document: every resource method on each of its paths, the streams, and the schemas and error
+ * responses that they reference. Not thread-safe.
+ */
 final class OpenApiDocument {
     private final TreeMap<String, PathItem> paths = new TreeMap<>();
     private final Map<String, Schema<?>> schemas = new TreeMap<>();
@@ -34,7 +37,7 @@ final class OpenApiDocument {
         StreamOperations.REFUSALS.forEach(this::put);
     }
 
-    /** As the code declares it. */
+    /** Builds the document from the code's declarations. */
     static OpenAPI build() {
         OpenApiDocument document = new OpenApiDocument();
         DescribedMethod.all().forEach(document::add);
@@ -42,7 +45,7 @@ final class OpenApiDocument {
         return document.assembled();
     }
 
-    /** As it is checked in. */
+    /** Returns the document as formatted in {@code docs/openapi.json}. */
     static String text() {
         return Json.pretty(build()) + "\n";
     }

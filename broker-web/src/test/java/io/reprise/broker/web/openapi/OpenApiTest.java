@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Holds {@code docs/openapi.json} against the resources, and the document against itself. */
+/** Checks that {@code docs/openapi.json} matches the resources and is internally consistent. */
 class OpenApiTest {
     private static final Pattern REFERENCE = Pattern.compile("\"#/components/(\\w+)/(\\w+)\"");
 

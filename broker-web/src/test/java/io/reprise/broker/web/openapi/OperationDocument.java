@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** One method on one of its paths, as the document has it. One thread. */
+/** Builds the OpenAPI operation for one resource method on one of its paths. Not thread-safe. */
 final class OperationDocument {
     private static final String JSON = "application/json";
 
@@ -41,12 +41,12 @@ final class OperationDocument {
         this.words = new Words(variant.choices());
     }
 
-    /** The schemas of envelopes that the operation names. */
+    /** Returns the envelope schemas that the operation references. */
     Map<String, Schema<?>> envelopes() {
         return envelopes;
     }
 
-    /** The refusals that the operation refers to. */
+    /** Returns the error responses that the operation references. */
     List<Refusal> refusals() {
         return Refusal.of(errors(), method.isSemp());
     }
@@ -85,7 +85,7 @@ final class OperationDocument {
         return path.startsWith("rest/") ? "subjects" : "server";
     }
 
-    /** {@code web.xml} asks for a user everywhere but there. */
+    /** {@code web.xml} requires authentication on every other path. */
     private boolean isOpen() {
         return variant.path().equals("health/live");
     }
@@ -113,12 +113,12 @@ final class OperationDocument {
         return parameters;
     }
 
-    /** A VPN itself is another than that in which the other examples are. */
+    /** Operations on a VPN itself use a different VPN from the one that holds the other examples. */
     private String example(Segment segment) {
         return variant.path().equals("SEMP/v2/config/msgVpns/{msgVpnName}") ? "orders" : segment.example();
     }
 
-    /** What has figures of its own in {@code monitor} has no version there. */
+    /** An object that has statistics in {@code monitor} has no ETag there. */
     private boolean isVersioned() {
         boolean hasFigures = description.answer() instanceof Description.OfObject object
                 && words.in(object.schema()).startsWith("Monitor");

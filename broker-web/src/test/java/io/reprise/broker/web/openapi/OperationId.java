@@ -3,8 +3,8 @@ package io.reprise.broker.web.openapi;
 import java.util.Map;
 
 /**
- * The name of an operation of the management API, from its verb and path: SEMP's own, e.g. {@code createMsgVpnQueue}; as all three
- * parts are in one document, those of {@code monitor} begin so. Stateless.
+ * Derives the id of a management operation from its verb and path, following SEMP, e.g. {@code createMsgVpnQueue}. The
+ * three APIs share one document, so the ids of the monitor API start with {@code monitor}. Stateless.
  */
 final class OperationId {
     private static final String ROOT = "SEMP/v2/";

@@ -7,7 +7,7 @@ import io.swagger.v3.oas.models.media.StringSchema;
 import io.swagger.v3.oas.models.parameters.Parameter;
 import java.util.List;
 
-/** Parameters of the query and headers, those declared that several operations take. Stateless. */
+/** Builds query and header parameters, and declares those that several operations share. Stateless. */
 final class Parameters {
     private Parameters() {}
 
@@ -19,7 +19,7 @@ final class Parameters {
         return new Parameter().in("header").name(name).schema(schema).description(text);
     }
 
-    /** The same, given in the document's example. */
+    /** Sets the parameter's example value. */
     static Parameter example(Parameter parameter, Object value) {
         return parameter.example(value);
     }
@@ -77,7 +77,7 @@ final class Parameters {
     }
 
     /**
-     * The conditions of a call.
+     * Returns the {@code If-Match} and {@code If-None-Match} headers.
      *
      * @param versioned whether the object has an {@code ETag}
      */
@@ -100,7 +100,7 @@ final class Parameters {
                                 : "This object has no ETag. * requires that it does not exist." + creates));
     }
 
-    /** Of the paths under /rest about subjects. */
+    /** Returns the parameters that all subject operations under {@code /rest} share. */
     static List<Parameter> ofSubjects() {
         return List.of(
                 query("vpn", text("default"), "The VPN."),

@@ -8,19 +8,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One of the paths that a template stands for: a variable that is one of a few words becomes that word, others get the name of what
- * they name, e.g. {@code SEMP/v2/config/msgVpns/{msgVpnName}/queues/{queueName}}.
+ * One concrete path of a JAX-RS path template. A variable with a fixed set of values is replaced by one of them. Any
+ * other variable is named after the object that it identifies, e.g. {@code
+ * SEMP/v2/config/msgVpns/{msgVpnName}/queues/{queueName}}.
  *
- * @param choices the words, by variable
+ * @param choices the chosen value of each replaced variable
  */
 record PathVariant(String path, Map<String, String> choices) {
     private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)(?::([^{}]*))?}");
     private static final Pattern WORDS = Pattern.compile("\\w+(\\|\\w+)+");
 
     /**
-     * All of a template.
+     * Returns all variants of a template.
      *
-     * @param words of variables whose words the template does not say
+     * @param allowedValues the values of variables for which the template lists none
      */
     static List<PathVariant> of(String template, Map<String, List<String>> words) {
         List<PathVariant> variants = List.of(new PathVariant(template, Map.of()));

@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Descriptions of receiving from queues and topic endpoints. */
+/** Describes the operations that receive from queues and topic endpoints. */
 final class ReceivingOperations {
     private static final String JSON = "application/json";
 

@@ -10,16 +10,16 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * An answer that refuses: the errors of the catalogue that have the same HTTP status. It stands in the document once, and operations refer
- * to it by its name.
+ * An error response in the OpenAPI document: a group of error codes with the same HTTP status. The document defines it
+ * once, and operations reference it by name.
  *
- * @param codes in the catalogue's order; at least one
- * @param semp whether it is in SEMP's envelope, not a problem document
+ * @param codes at least one, in the order of the error catalogue
+ * @param semp whether the response is a SEMP envelope instead of a problem document
  */
 record Refusal(int status, List<ErrorCode> codes, boolean semp) {
     private static final int UNAVAILABLE = 503;
 
-    /** One for each status that these errors have. */
+    /** Groups the error codes by HTTP status, and returns one response per status. */
     static List<Refusal> of(Collection<ErrorCode> codes, boolean semp) {
         return new TreeSet<>(codes)
                 .stream()
@@ -33,7 +33,7 @@ record Refusal(int status, List<ErrorCode> codes, boolean semp) {
                         .toList();
     }
 
-    /** Its name among the document's answers: {@code SempNotFound}, {@code ProblemVpnStartingVpnDown}. */
+    /** Returns the component name, e.g. {@code SempNotFound} or {@code ProblemVpnStartingVpnDown}. */
     String name() {
         return codes.stream().map(Refusal::word).collect(Collectors.joining("", semp ? "Semp" : "Problem", ""));
     }

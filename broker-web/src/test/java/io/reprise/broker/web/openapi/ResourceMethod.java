@@ -16,13 +16,13 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * A method of a resource that answers requests, as its annotations declare it.
+ * A JAX-RS resource method, as its annotations declare it.
  *
  * @param verb e.g. {@code GET}
- * @param path template, without a slash before and after
+ * @param path the template, without a leading or trailing slash
  */
 record ResourceMethod(Class<?> resource, Method method, String verb, String path) {
-    /** Every one that the application has, in the order of paths and verbs. */
+    /** Returns all resource methods of the application, sorted by path and verb. */
     static List<ResourceMethod> all() {
         return new RepriseApplication(new JndiBrokerSource(), InstantSource.system())
                 .getSingletons().stream()
@@ -52,12 +52,12 @@ record ResourceMethod(Class<?> resource, Method method, String verb, String path
         return own == null ? root : root + "/" + own.value();
     }
 
-    /** For people, and the key of the table of descriptions. */
+    /** Returns {@code Class.method}, which identifies the method in error messages and in the lists of descriptions. */
     String name() {
         return resource.getSimpleName() + "." + method.getName();
     }
 
-    /** Empty if every authenticated user may. */
+    /** Returns the allowed roles, or an empty list if every authenticated user is allowed. */
     List<String> roles() {
         RolesAllowed allowed = method.getAnnotation(RolesAllowed.class);
         return allowed == null ? List.of() : List.of(allowed.value());
@@ -67,7 +67,7 @@ record ResourceMethod(Class<?> resource, Method method, String verb, String path
         return Arrays.asList(method.getParameterTypes()).contains(InputStream.class);
     }
 
-    /** Whether it goes by the conditions of a call. */
+    /** Returns whether the method evaluates {@code If-Match} and {@code If-None-Match}. */
     boolean isConditional() {
         return method.isAnnotationPresent(Conditional.class);
     }

@@ -7,7 +7,7 @@ import io.swagger.v3.oas.models.responses.ApiResponse;
 import io.swagger.v3.oas.models.responses.ApiResponses;
 import java.util.List;
 
-/** Answers as the document has them. Stateless. */
+/** Builds OpenAPI responses. Stateless. */
 final class Responses {
     private Responses() {}
 
@@ -17,7 +17,7 @@ final class Responses {
                 .content(new Content().addMediaType(mediaType, new MediaType().schema(schema)));
     }
 
-    /** References to these. */
+    /** Returns references to the given error responses, by status. */
     static ApiResponses refusals(List<Refusal> refusals) {
         ApiResponses responses = new ApiResponses();
         refusals.forEach(refusal -> responses.addApiResponse(String.valueOf(refusal.status()), refusal.reference()));

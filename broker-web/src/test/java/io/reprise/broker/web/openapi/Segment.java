@@ -3,8 +3,8 @@ package io.reprise.broker.web.openapi;
 import java.util.Arrays;
 
 /**
- * A part of paths that names an object: the collection's segment, what one of its objects is called, and the parameter that follows
- * it. A new collection needs a line here.
+ * A path segment that names a collection, with the singular name of its objects and the path parameter that follows it.
+ * Add a constant for each new collection.
  */
 enum Segment {
     VPNS("msgVpns", "MsgVpn", "msgVpnName", "string", "The name of the VPN.", "default"),
@@ -119,7 +119,7 @@ enum Segment {
         this.example = example;
     }
 
-    /** That of a variable which comes after a segment of a path. */
+    /** Returns the collection named by {@code segment}, which describes the path variable that follows it. */
     static Segment after(String segment, String variable) {
         return Arrays.stream(values())
                 .filter(known -> known.segment.equals(segment))
@@ -128,7 +128,10 @@ enum Segment {
                         + " is not known: add the collection to Segment, with the description of its parameter"));
     }
 
-    /** The word of a segment in the names of operations, plural or not; the segment itself if it is no collection. */
+    /**
+     * Returns the segment's part of an operation id: a collection's singular or plural name, or else the capitalised
+     * segment.
+     */
     static String wordOf(String segment, boolean plural) {
         return Arrays.stream(values())
                 .filter(known -> known.segment.equals(segment) && !known.word.isEmpty())
@@ -157,7 +160,7 @@ enum Segment {
         return example;
     }
 
-    /** The example without what the path alone has before it. */
+    /** Returns the example without the {@code smf,} prefix, which appears only in paths. */
     String exampleName() {
         return example.startsWith("smf,") ? example.substring("smf,".length()) : example;
     }

@@ -41,7 +41,7 @@ final class Stage {
         staged = definitions();
     }
 
-    /** A value that stays equal as long as nothing is configured, published or acted on. */
+    /** Returns a snapshot that stays equal as long as nothing is configured, published or changed by an action. */
     List<Object> everything() {
         return List.of(
                 definitions(), server.engine().published(), server.engine().actions());

@@ -11,9 +11,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What is no resource: the live streams. OpenAPI can say how they begin; their events are told in words. */
+/**
+ * Describes the live streams, which are not JAX-RS resources. OpenAPI can specify only how a stream is opened, so the
+ * events are described in prose.
+ */
 final class StreamOperations {
-    /** Of each. */
+    /** The error responses of every stream. */
     static final List<Refusal> REFUSALS = Refusal.of(
             List.of(
                     ErrorCode.INVALID_PARAMETER,
@@ -28,7 +31,7 @@ final class StreamOperations {
 
     private StreamOperations() {}
 
-    /** By path; each is a GET. */
+    /** Returns the operations by path. All use GET. */
     static Map<String, Operation> all() {
         Map<String, Operation> operations = new LinkedHashMap<>();
         operations.put("rest/subscribe", subscribe());

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What the document says that may be given is what the resources take: an unknown one is refused, and the known ones are named. */
+/**
+ * Tests that the resources accept exactly the documented parameters and attributes. An unknown one is rejected with an
+ * error that lists the known ones.
+ */
 class StrictnessTest {
     @RegisterExtension
     final HttpServer server = new HttpServer();

@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What the marks in a {@link Description} stand for on one path. Immutable. */
+/** The values of the placeholders in a {@link Description} for one path. Immutable. */
 record Words(Map<String, String> choices) {
-    /** With every mark replaced. */
+    /** Returns the text with every placeholder replaced. */
     String in(String text) {
         String result = text;
         for (Map.Entry<String, String> mark : marks().entrySet()) {

@@ -1,4 +1,4 @@
-/** The OpenAPI document as the code gives it, and what holds the one in {@code docs/} against it. */
+/** Generates the OpenAPI document from the code, and checks the copy in {@code docs/} against it. */
 @NullMarked
 package io.reprise.broker.web.openapi;
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Targets that are away or switched off are left alone, and how they are tried again (spec 5.2). */
+/** Tests that unreachable or disabled targets get no requests, and how they are retried. */
 class AwayTargetsTest extends PushStage {
     @AutoClose
     private final ClosedPort closed;

@@ -12,7 +12,7 @@ import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
-/** Certificates made by Java's own tool, and a store of whom to trust. One thread. */
+/** Generates test certificates and a trust store with {@code keytool}. Not thread-safe. */
 final class Certificates {
     private static final String PASSWORD = "changeit";
 
@@ -21,7 +21,7 @@ final class Certificates {
     private final Path keys;
     private final Path trusted;
 
-    /** With an authority, which {@link #trusted} holds. */
+    /** Creates a certificate authority and a trust store that contains it. */
     Certificates(Path folder) {
         keys = folder.resolve("keys.p12");
         trusted = folder.resolve("trusted.p12");
@@ -31,7 +31,7 @@ final class Certificates {
         keytool(trusted, List.of("-importcert", "-noprompt", "-alias", AUTHORITY, "-file", file.toString()));
     }
 
-    /** Who is trusted. */
+    /** Returns the path of the trust store. */
     Path trusted() {
         return trusted;
     }
@@ -41,10 +41,10 @@ final class Certificates {
     }
 
     /**
-     * A certificate of the authority.
+     * Issues a certificate signed by the authority.
      *
-     * @param names of its host, e.g. {@code dns:hooks.example}
-     * @param more options, e.g. when it ends
+     * @param names the subject alternative names, e.g. {@code dns:hooks.example}
+     * @param extraOptions further {@code keytool} options, e.g. the validity
      */
     void issue(String alias, String names, String... more) {
         List<String> options = new ArrayList<>(List.of("-ext", "SAN=" + names, "-signer", AUTHORITY));
@@ -52,7 +52,7 @@ final class Certificates {
         make(alias, options.toArray(new String[0]));
     }
 
-    /** A certificate of nobody but itself. */
+    /** Creates a self-signed certificate. */
     void makeStranger(String alias, String names) {
         make(alias, "-ext", "SAN=" + names);
     }
@@ -64,7 +64,7 @@ final class Certificates {
         keytool(keys, options);
     }
 
-    /** For a server that shows it. */
+    /** Returns a TLS context for a server that presents the given certificate. */
     SSLContext server(String alias) {
         try (InputStream in = Files.newInputStream(keys)) {
             KeyStore all = KeyStore.getInstance("PKCS12");

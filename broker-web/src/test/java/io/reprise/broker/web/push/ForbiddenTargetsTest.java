@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Ways around the list of what an administrator of the server allows, none of which leads anywhere (spec 5.2). */
+/** Tests that the administrator's list of allowed targets cannot be bypassed. */
 class ForbiddenTargetsTest extends PushStage {
     private final ProxySelector proxies = ProxySelector.getDefault();
     private final WebHook proxy = new WebHook();
@@ -28,7 +28,7 @@ class ForbiddenTargetsTest extends PushStage {
         proxy.close();
     }
 
-    /** The resolver leads every host to the test's own target. {@code AllowedTargetsTest} covers the other addresses. */
+    /** The resolver maps every host to the test's own target. {@code AllowedTargetsTest} covers the other addresses. */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -10,10 +10,10 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What is broken off leaves nothing behind. */
+/** Tests that an aborted request leaks no connection. */
 @Timeout(120)
 class HttpPosterTest {
-    /** So many that whichever of the two threads of a request is the first, the connection is closed. */
+    /** Enough requests to cover either winner of the race between the two threads that handle a request. */
     private static final int POSTS = 1_000;
 
     @Test

@@ -15,11 +15,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Targets that answer what no target should, and what becomes of the message: never lost, never presented uncounted (spec 5.2). */
+/** Tests malformed and unusual responses from a target. The message is never lost, and every attempt is counted. */
 class OddAnswersTest extends PushStage {
     private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
 
-    /** No answer has to be larger than this. */
+    /** Far more than any valid response needs. */
     private static final long FAR_TOO_MUCH_BYTES = 200_000_000;
 
     private static boolean say(OutputStream out, String text, boolean keep) throws IOException {
@@ -27,7 +27,7 @@ class OddAnswersTest extends PushStage {
         return keep;
     }
 
-    /** Answers the first request so, and every other properly. */
+    /** Sends the given response to the first request, and 200 to all later ones. */
     private static RawTarget.Manner firstly(String answer, boolean keep) {
         return (nth, out) -> nth == 1 ? say(out, answer, keep) : say(out, OK, true);
     }
@@ -49,7 +49,7 @@ class OddAnswersTest extends PushStage {
         isOneFailedAttempt(firstly(answer, false));
     }
 
-    /** Neither repeated at once nor with other credentials, whatever it asks for. */
+    /** The request is not repeated automatically or with other credentials, whatever the response asks for. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -84,7 +84,7 @@ class OddAnswersTest extends PushStage {
                 "HTTP/1.0 200 OK\r\n\r\n",
                 "HTTP/1.1 200 OK\r\nServer: Bär café\r\nContent-Length: 0\r\n\r\n",
                 "HTTP/1.1 201 Créé\r\nContent-Length: 0\r\n\r\n",
-                "HTTP/1.1 200", // its status is whole
+                "HTTP/1.1 200", // the status code is complete
                 "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 204 No Content\r\n\r\n",
                 "HTTP/1.1 202 Accepted\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nok\r\n0\r\n\r\n",
                 "HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\nContent-Length: 4\r\n\r\nnone",
@@ -101,7 +101,7 @@ class OddAnswersTest extends PushStage {
         }
     }
 
-    /** A target's answer to one request must not be taken for one to the next. */
+    /** An extra response to one request must not be mistaken for the response to the next. */
     @Test
     void ofTwoAnswersToOneRequestTheSecondCountsForNothing() throws IOException {
         try (RawTarget target = new RawTarget((nth, out) ->
@@ -189,14 +189,14 @@ class OddAnswersTest extends PushStage {
 
             eventually(() -> queue.events().contains("accepted 1"));
             assertThat(queue.events()).containsExactly("failed 1", "accepted 1");
-            eventually(() -> ended.getCount() == 0); // its connection was broken off
+            eventually(() -> ended.getCount() == 0); // the broker closed the connection
             if (patienceSeconds == 30) {
                 assertThat(said.get()).isLessThan(FAR_TOO_MUCH_BYTES / 10);
             }
         }
     }
 
-    /** More than the operating system keeps for who does not read. */
+    /** The message is larger than the socket buffers, so the write blocks. */
     @Test
     void aTargetThatDoesNotReadIsBrokenOffInTime() throws IOException {
         try (java.net.ServerSocket deaf = new java.net.ServerSocket(0, 50, java.net.InetAddress.getLoopbackAddress())) {

@@ -29,7 +29,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 
-/** An engine with the queue {@code orders} and the REST delivery point {@code shop}. Time passes only when a test says so. */
+/**
+ * An engine with the queue {@code orders} and the REST delivery point {@code shop}. The clock advances only when a test
+ * advances it.
+ */
 abstract class PushStage {
     static final ObjectName POINT = ObjectName.of(ObjectKind.REST_DELIVERY_POINT, "shop");
     static final ObjectName CONSUMER = new ObjectName(ObjectKind.REST_CONSUMER, "shop", "hook");

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** REST delivery points at work, with targets of every kind (spec 5.2); the endpoint is in memory. */
+/** Tests REST delivery points against various targets, with an in-memory endpoint. */
 class PushTest extends PushStage {
     @Test
     void postsInOrderWithOneConnectionAndAcknowledgesWhatIsAnswered2xx() {
@@ -264,7 +264,7 @@ class PushTest extends PushStage {
                 new CommitOutcome.Unknown("lost the database"));
     }
 
-    /** Nobody has said that it is done: the target gets it again, and is told so. */
+    /** The acknowledgement is not confirmed, so the target gets the message again with a higher delivery count. */
     @ParameterizedTest
     @MethodSource("noAcknowledgements")
     void whatIsTakenAndNotAcknowledgedIsAFailedAttempt(CommitOutcome outcome) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Targets that are https: to whom messages are given, and to whom not a byte (spec 5.2). */
+/** Tests that messages are posted to an HTTPS target only if its certificate is valid. */
 class PushTlsTest extends PushStage {
     private static final String STORE = "javax.net.ssl.trustStore";
     private static final String PASSWORD = "javax.net.ssl.trustStorePassword";
@@ -69,13 +69,13 @@ class PushTlsTest extends PushStage {
 
     @ParameterizedTest
     @CsvSource({
-        "stranger,  hooks.example", // an authority that is not trusted
-        "named,     other.example", // another's name
+        "stranger,  hooks.example", // untrusted issuer
+        "named,     other.example", // wrong host name
         "named,     hooks.example.com",
         "named,     sub.hooks.example",
         "named,     127.0.0.1",
         "addressed, hooks.example",
-        "over,      hooks.example", // its time is over
+        "over,      hooks.example", // expired
     })
     void givesNotAByteToATargetWhoseCertificateIsNot(String certificate, String host) {
         try (WebHook target = new WebHook(certificates.server(certificate))) {

@@ -14,17 +14,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A target that reads whole requests and answers them in bytes of a test's own. Thread-safe. */
+/** A target that reads complete requests and responds with raw bytes that the test supplies. Thread-safe. */
 final class RawTarget implements AutoCloseable {
-    /** How it answers. */
+    /** Writes the target's responses. */
     @FunctionalInterface
     interface Manner {
         /**
-         * Answers one request.
+         * Responds to one request.
          *
-         * @param nth 1 for the first request of all
-         * @return whether the connection is kept
-         * @throws IOException if who asked is gone
+         * @param nth the request's number across all connections, starting at 1
+         * @return whether to keep the connection open
+         * @throws IOException if the client has disconnected
          */
         boolean answer(int nth, OutputStream out) throws IOException;
     }
@@ -51,17 +51,16 @@ final class RawTarget implements AutoCloseable {
         return server.getLocalPort();
     }
 
-    /** How many connections it had in all. */
+    /** Returns the total number of accepted connections. */
     int connections() {
         return connections.get();
     }
 
-    /** How many it has now. */
     int openConnections() {
         return open.get();
     }
 
-    /** Body and delivery count of each request, e.g. {@code an order 1}. */
+    /** Returns the body and delivery count of each request, e.g. {@code an order 1}. */
     List<String> requests() {
         synchronized (requests) {
             return List.copyOf(requests);
@@ -90,13 +89,13 @@ final class RawTarget implements AutoCloseable {
                 socket.getOutputStream().flush();
             }
         } catch (IOException gone) {
-            // who asks may go at any time
+            // the client may disconnect at any time
         } finally {
             open.decrementAndGet();
         }
     }
 
-    /** Reads one whole request; the how-manieth it is. */
+    /** Reads one complete request and returns its number, starting at 1. */
     private int read(InputStream in) throws IOException {
         String count = "";
         int length = 0;

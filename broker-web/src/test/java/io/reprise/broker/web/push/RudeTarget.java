@@ -6,7 +6,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 
-/** A target that resets every connection, before or after it has read of the request. */
+/** A target that resets every connection, either immediately or after reading the start of the request. */
 final class RudeTarget implements AutoCloseable {
     private final ServerSocket server;
     private final boolean reads;
@@ -28,7 +28,7 @@ final class RudeTarget implements AutoCloseable {
         return connections;
     }
 
-    @SuppressWarnings("NonAtomicVolatileUpdate") // one thread writes
+    @SuppressWarnings("NonAtomicVolatileUpdate") // only one thread writes
     private void run() {
         while (!server.isClosed()) {
             try (Socket socket = server.accept()) {

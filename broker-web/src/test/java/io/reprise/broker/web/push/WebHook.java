@@ -17,7 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
 
-/** A target that writes down what is posted to it. A free port unless one is given. Thread-safe. */
+/** A target that records the requests posted to it. It listens on a free port unless one is given. Thread-safe. */
 final class WebHook implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -27,7 +27,7 @@ final class WebHook implements AutoCloseable {
     private int now;
     private int most;
 
-    /** One request. */
+    /** A recorded request. */
     record Request(String method, String path, Map<String, List<String>> headers, String body) {
         String header(String name) {
             return String.join("|", headers.getOrDefault(name, List.of()));
@@ -42,7 +42,7 @@ final class WebHook implements AutoCloseable {
         this(() -> HttpServer.create(at(port), 50));
     }
 
-    /** One that is https. */
+    /** Creates an HTTPS target. */
     WebHook(SSLContext tls) {
         this(() -> {
             HttpsServer made = HttpsServer.create(at(0), 50);
@@ -56,7 +56,6 @@ final class WebHook implements AutoCloseable {
         return new WebHook(() -> HttpServer.create(new InetSocketAddress(address, port()), 50));
     }
 
-    /** Makes a server. */
     private interface Maker {
         HttpServer make() throws IOException;
     }
@@ -103,12 +102,12 @@ final class WebHook implements AutoCloseable {
         return server.getAddress().getPort();
     }
 
-    /** What it answers from now on. */
+    /** Sets the status of subsequent responses. */
     void answer(int with) {
         status = with;
     }
 
-    /** Requests are not answered before {@link #open}. */
+    /** Holds back all responses until {@link #resume} is called. */
     void hold() {
         open = new CountDownLatch(1);
     }
@@ -121,7 +120,7 @@ final class WebHook implements AutoCloseable {
         return List.copyOf(requests);
     }
 
-    /** How many requests it had at the same time, at most. */
+    /** Returns the highest number of concurrent requests so far. */
     synchronized int most() {
         return most;
     }

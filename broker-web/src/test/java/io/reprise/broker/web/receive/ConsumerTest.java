@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How a consumer over HTTP is made, whose it is, and how it ends. */
+/** Tests the creation, ownership and termination of an HTTP consumer. */
 @Timeout(60)
 class ConsumerTest {
     @RegisterExtension

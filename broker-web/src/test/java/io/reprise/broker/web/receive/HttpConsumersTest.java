@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Consumers with faults around them: nobody waits for ever, and one's fault is nothing to the others. */
+/** Tests consumers under faults: no request waits forever, and one consumer's failure does not affect the others. */
 class HttpConsumersTest {
     private static final ConsumerOptions OPTIONS =
             new ConsumerOptions("", "", Prefetch.INHERIT, RedeliveryOverride.NONE, Duration.ofSeconds(1));
@@ -180,7 +180,7 @@ class HttpConsumersTest {
         assertThat(queue.binds()).hasSize(1);
     }
 
-    /** The stop comes while it is bound: nobody would end it afterwards. */
+    /** The application stops during the bind, so no later step would close the flow. */
     @Test
     void givesUpWhatWasBoundWhileTheApplicationStopped() {
         ConsumerKey key = consumers.newKey("default", EndpointKind.QUEUE, "q", "client");

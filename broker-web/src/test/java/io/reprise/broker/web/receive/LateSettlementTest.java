@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A settlement that is under way while its consumer ends: whoever is told that a message is accepted does not see it again. */
+/**
+ * Tests a settlement that is in progress while its consumer ends. A message that is reported as accepted is never
+ * redelivered.
+ */
 @Timeout(60)
 class LateSettlementTest {
     @RegisterExtension

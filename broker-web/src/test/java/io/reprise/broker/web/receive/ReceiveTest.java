@@ -43,7 +43,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a receive is answered, and when. */
+/** Tests the content and timing of the response to a receive request. */
 @Timeout(60)
 class ReceiveTest {
     @RegisterExtension
@@ -271,7 +271,7 @@ class ReceiveTest {
         ReceivingClient client = client();
         try (Socket socket = receiveRaw(client)) {
             await().until(() -> server.queue().waiting() == 1);
-            socket.setSoLinger(true, 0); // closes with a reset, as a machine does that has lost the connection
+            socket.setSoLinger(true, 0); // closes with a TCP reset, like a host that has lost the connection
         }
 
         put(server, "a");
@@ -309,7 +309,7 @@ class ReceiveTest {
         assertThat(only(client().receive("{}")).getString("deliveryMode")).isEqualTo("Non-Persistent");
     }
 
-    /** Asks for one message and reads nothing. */
+    /** Requests one message without reading the response. */
     private Socket receiveRaw(ReceivingClient client) throws IOException {
         URI root = server.as("client").root();
         Socket socket = new Socket(root.getHost(), root.getPort());

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A consumer of one user on queue {@code q}, as its client has it. */
+/** The client side of one user's HTTP consumer on the queue {@code q}. */
 record ReceivingClient(HttpServer server, String user, String path) {
     static final String CONSUMERS = "rest/v1/default/QUEUE/q/consumers";
 
-    /** Makes one, with options as JSON in which ' is a quotation mark. */
+    /** Creates a consumer. The options are JSON, written with ' in place of each double quote. */
     static ReceivingClient of(HttpServer server, String user, String options) {
         Answer made = server.as(user).json("POST", CONSUMERS, options);
         assertThat(made.status()).as(made.text()).isEqualTo(201);
@@ -33,14 +33,14 @@ record ReceivingClient(HttpServer server, String user, String path) {
         return server.as(user).json("POST", path + "/messages", order);
     }
 
-    /** A receive that waits; returns when it does. One that is not answered at all fails. */
+    /** Starts a receive and returns once it is waiting on the server. The future fails if no response arrives. */
     CompletableFuture<Answer> waitFor(String order) {
         CompletableFuture<Answer> answer = receiveBeside(order);
         await().until(() -> server.queue().waiting() == 1);
         return answer;
     }
 
-    /** A receive on a thread of its own. */
+    /** Starts a receive on another thread. */
     CompletableFuture<Answer> receiveBeside(String order) {
         return CompletableFuture.supplyAsync(() -> receive(order)).orTimeout(30, TimeUnit.SECONDS);
     }
@@ -57,7 +57,7 @@ record ReceivingClient(HttpServer server, String user, String path) {
         return server.as(user).delete(path);
     }
 
-    /** Token and body of each message, e.g. {@code 1=a}. */
+    /** Returns the token and body of each message, e.g. {@code 1=a}. */
     static List<String> messages(Answer answer) {
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         return answer.json().getJsonArray("messages").getValuesAs(JsonObject.class).stream()

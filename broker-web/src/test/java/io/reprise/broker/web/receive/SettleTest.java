@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of messages that were received. */
+/** Tests the settlement of received messages. */
 @Timeout(60)
 class SettleTest {
     @RegisterExtension

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Input as common clients and tutorials spell it. */
+/** Tests input in the forms that common clients and tutorials use. */
 class OrdinaryInputTest {
     private static final String QUEUES = "SEMP/v2/config/msgVpns/default/queues";
     private static final String ACTION = "SEMP/v2/action/msgVpns/default/";

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Spec 5.4 where no operation is named; who may do which operation is in {@code docs/access.md}. */
+/**
+ * Tests the access rules that are not specific to one operation. {@code docs/access.md} lists the roles of each
+ * operation.
+ */
 class AccessTest {
     @RegisterExtension
     final HttpServer server = new HttpServer();

@@ -25,7 +25,7 @@ import org.wildfly.security.auth.server.SecurityIdentity;
 import org.wildfly.security.evidence.PasswordGuessEvidence;
 import org.wildfly.security.permission.PermissionVerifier;
 
-/** Users and passwords of beans and applications, asked of a security domain of the server's own kind (spec 5.4). */
+/** Tests how the credentials of beans and applications are checked against an Elytron security domain. */
 class DomainCheckTest {
     private final FakeRealm realm = new FakeRealm(Map.of(
             "shopper", new FakeRealm.User("secret", "reprise-client", "guests"),
@@ -36,7 +36,10 @@ class DomainCheckTest {
     private final SecurityDomain domain = domain(new LoginPermission());
     private final DomainCheck check = new DomainCheck(domain);
 
-    /** Names are as an administrator may have them: whoever's begins with a digit is none, the rest is in small letters. */
+    /**
+     * Builds a domain with a name rewriter, as an administrator might configure it. Names that start with a digit are
+     * invalid, and all others are converted to lower case.
+     */
     private SecurityDomain domain(LoginPermission... permitted) {
         SecurityDomain.Builder builder = SecurityDomain.builder();
         builder.addRealm("users", realm).build();
@@ -87,7 +90,7 @@ class DomainCheckTest {
                 () -> new RealmUnavailableException("LDAP is away"), () -> new IllegalStateException("LDAP is away"));
     }
 
-    /** A bean that is told of a wrong password gives up for ever. */
+    /** A bean that gets a wrong-password error never retries. */
     @ParameterizedTest
     @MethodSource("faults")
     void aRealmThatCannotBeAskedIsNoWrongPassword(Supplier<Exception> fault) {
@@ -116,7 +119,10 @@ class DomainCheckTest {
         assertThat(current()).isEqualTo("anonymous");
     }
 
-    /** Who calls, who is let in, who is not, and who calls then. */
+    /**
+     * Returns four names: the current identity, the results of a valid and an invalid login, and the current identity
+     * again.
+     */
     private List<String> names() {
         String before = current();
         String letIn =

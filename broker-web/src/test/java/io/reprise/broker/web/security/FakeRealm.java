@@ -18,19 +18,19 @@ import org.wildfly.security.credential.Credential;
 import org.wildfly.security.evidence.Evidence;
 import org.wildfly.security.evidence.PasswordGuessEvidence;
 
-/** Users in memory, as the realms of a server know them. */
+/** An Elytron security realm with users in memory. */
 final class FakeRealm implements SecurityRealm {
     private final Map<String, User> users;
     private Supplier<? extends Exception> fault = () -> null;
 
-    /** A user with roles, some of which may be other applications'. */
+    /** A user with roles, which may include roles of other applications. */
     record User(String password, String... roles) {}
 
     FakeRealm(Map<String, User> users) {
         this.users = users;
     }
 
-    /** From now on whoever is asked about can't be looked up. */
+    /** Makes every later lookup throw the supplied exception. A supplier that returns null ends the fault. */
     void failsBy(Supplier<? extends Exception> newFault) {
         fault = newFault;
     }

@@ -86,7 +86,7 @@ class PagingTest {
         assertThat(seen).doesNotHaveDuplicates().containsAll(untouched).isSorted();
     }
 
-    /** Spec 5.1: a page costs what is on it, however long the list is. */
+    /** The cost of a page depends on the page size, not on the size of the collection. */
     @Test
     void readsNoMoreForAPageOfAThousandQueuesThanForAPageOfEleven() {
         createQueues(11);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Access rules held against a bean, an application and HTTP, with users of the server's own realm [spec 5.4]. */
+/** Tests the access rules for a bean, an application and HTTP, with users from the server's security realm. */
 @ArquillianTest
 @RunAsClient
 @ServerSetup(SharedBroker.class)

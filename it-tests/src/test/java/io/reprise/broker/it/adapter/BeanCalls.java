@@ -17,8 +17,9 @@ import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 
 /**
- * Where beans tell what they see before they do anything, and are told what to do, for messages with the order {@code call}. What was
- * heard outlives the server. Who is told nothing returns. Thread-safe.
+ * Lets a test observe and control beans over a socket. For a message that contains the {@code call} command, the bean
+ * reports the delivery here before it does anything else, and waits for an instruction. The default instruction is
+ * {@code return}. The reports are kept in the test's JVM, so they survive a server crash. Thread-safe.
  */
 final class BeanCalls implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -45,17 +46,20 @@ final class BeanCalls implements AutoCloseable {
         }
     }
 
-    /** A message's text whose bean calls here. */
+    /** Returns a message text that makes the bean call this listener. */
     String text(String name) {
         return name + " call=" + listener.getLocalPort();
     }
 
-    /** From now on beans that see it stay in their code. */
+    /** Makes beans block in {@code onMessage} when they receive the named message. */
     synchronized void hold(String name) {
         answers.put(name, HOLD);
     }
 
-    /** From now on {@code return}, {@code throw} or {@code halt} is what beans that see it do, one that is held too. */
+    /**
+     * Sets the instruction for the named message: {@code return}, {@code throw} or {@code halt}. It also releases a
+     * held bean.
+     */
     synchronized void answer(String name, String answer) {
         answers.put(name, answer);
         Socket waiting = held.remove(name);
@@ -78,7 +82,7 @@ final class BeanCalls implements AutoCloseable {
         await(name + " in its bean's code", () -> isHeld(name));
     }
 
-    /** What was seen of a message, in order: {@code #1}, then perhaps {@code #2 again}. */
+    /** Returns the reported deliveries of a message in order, e.g. {@code #1} and {@code #2 again}. */
     synchronized List<String> heard(String name) {
         return heard.stream()
                 .filter(line -> line.startsWith(name + " "))
@@ -90,7 +94,7 @@ final class BeanCalls implements AutoCloseable {
         await(name + " seen " + times + " times", () -> heard(name).size() >= times);
     }
 
-    /** The server is gone: nobody is held any more. */
+    /** Closes the connections of all held beans. Call it after the server has stopped. */
     synchronized void cut() {
         held.values().forEach(BeanCalls::close);
         held.clear();
@@ -119,7 +123,7 @@ final class BeanCalls implements AutoCloseable {
                 Socket caller = listener.accept();
                 hear(caller, lineOf(caller));
             } catch (IOException cut) {
-                // The caller's process ended, or the listener is closed: then the loop ends.
+                // The bean's process has exited, or the listener is closed, which ends the loop.
             }
         }
     }
@@ -148,7 +152,7 @@ final class BeanCalls implements AutoCloseable {
         try (caller) {
             caller.getOutputStream().write((answer + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException gone) {
-            // Its process has ended meanwhile.
+            // The bean's process has already exited.
         }
     }
 
@@ -156,7 +160,7 @@ final class BeanCalls implements AutoCloseable {
         try {
             caller.close();
         } catch (IOException gone) {
-            // It was to end, and did.
+            // The connection is already closed.
         }
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a transaction time-out does to a bean's input and output. */
+/** Tests how a transaction timeout affects a bean's incoming and outgoing messages. */
 @ArquillianTest
 @RunAsClient
 @ServerSetup(SharedBroker.class)

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Receive, write to a database, send on: whole or not at all. */
+/** Tests that a bean's receive, database write and send commit or roll back together. */
 @ArquillianTest
 @RunAsClient
 @ServerSetup(SharedBroker.class)
@@ -142,7 +142,10 @@ class BeanTransactionIT {
         assertThat(application.seen("transaction begins"::equals)).hasSizeLessThan(names.size());
     }
 
-    /** As {@link #awaitSent}, and their rows: the branches of a transaction are committed one after the other. */
+    /**
+     * Like {@link #awaitSent}, but also waits for the rows, because the branches of a transaction commit one after the
+     * other.
+     */
     private static void awaitSentAndWritten(int messages) {
         awaitSent(messages);
         Awaitility.await(messages + " rows")
@@ -150,7 +153,10 @@ class BeanTransactionIT {
                 .untilAsserted(() -> assertThat(lines()).hasSize(messages));
     }
 
-    /** A message acknowledged in a prepared branch is off its queue before the branch is committed. */
+    /**
+     * Waits for the forwarded messages. A drained input queue is not enough: an acknowledged message leaves its queue
+     * at prepare, before the commit.
+     */
     private static void awaitSent(int messages) {
         Awaitility.await(messages + " messages sent on")
                 .atMost(PATIENCE)

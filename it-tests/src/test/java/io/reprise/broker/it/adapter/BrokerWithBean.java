@@ -12,7 +12,7 @@ import org.jboss.shrinkwrap.api.importer.ZipImporter;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.JavaArchive;
 
-/** The built EAR with one more module: a bean. */
+/** Builds a copy of the broker's EAR with an additional EJB module that contains a message-driven bean. */
 final class BrokerWithBean {
     private static final String DESCRIPTOR = "META-INF/application.xml";
 

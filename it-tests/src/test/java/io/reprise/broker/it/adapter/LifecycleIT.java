@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Beans come and go, are stopped and started, and so does the broker under them. */
+/** Tests beans that are deployed, undeployed, stopped and started, and a broker that is redeployed while they run. */
 @ArquillianTest
 @RunAsClient
 @ServerSetup(SharedBroker.class)
@@ -159,7 +159,7 @@ class LifecycleIT {
         return Long.parseLong(ids.get(0));
     }
 
-    /** A suspended server answers no HTTP request: what it did is in its log. */
+    /** A suspended server answers no HTTP requests, so the test checks its log. */
     @Test
     void stopAndGoOnWithSuspendAndResume() throws SQLException {
         ServerLog log = ServerLog.fromNow();
@@ -242,7 +242,10 @@ class LifecycleIT {
                 .isNotEmpty();
     }
 
-    /** The broker is replaced by one that carries a bean, and put back: each time under the live one. */
+    /**
+     * Replaces the broker with an EAR that includes a bean, then restores it. {@code LiveBean} stays deployed
+     * throughout.
+     */
     @Test
     void liveInTheBrokersOwnEarToo() {
         ServerLog log = ServerLog.fromNow();

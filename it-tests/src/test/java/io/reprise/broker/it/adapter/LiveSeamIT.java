@@ -25,7 +25,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The snapshot seam with beans that are stopped and started while a publisher runs at full speed [spec 3.1, 3.4]. */
+/**
+ * Tests the transition from snapshot or recovery to live messages, with beans that are stopped and started under full
+ * publishing load.
+ */
 @ArquillianTest
 @RunAsClient
 @ServerSetup(SharedBroker.class)
@@ -62,7 +65,7 @@ class LiveSeamIT {
                 .call(Operations.createOperation(operation, Operations.createAddress(path.toArray(String[]::new))));
     }
 
-    /** One line of the report. */
+    /** One line of a bean's report, which covers one subject. */
     private record Stream(String subject, long last, long snapshots, long recovered, String faults) {
         static Stream of(String line) {
             String[] words = line.split(" ", 6);
@@ -97,7 +100,7 @@ class LiveSeamIT {
         }
         publishing.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
 
-        // Of the direct subject a bean may have missed the last while it was stopped.
+        // On the direct subject, a bean may have missed the last message while it was stopped.
         Awaitility.await("every bean to have the last guaranteed one")
                 .atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(50))

@@ -29,7 +29,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Beans of another deployment, with no class of the broker on their path, on a real server. */
+/**
+ * Tests message-driven beans on a real server, in a separate deployment that has no broker classes on its class path.
+ */
 @ArquillianTest
 @RunAsClient
 @ServerSetup(SharedBroker.class)
@@ -211,7 +213,7 @@ class MessageDrivenBeanIT {
         application.awaitSeen("from it/prices/gold");
     }
 
-    /** Trap 13: an object message is brought to life with the application's loader. */
+    /** An {@code ObjectMessage} must be deserialized with the application's class loader. */
     @Test
     void readsEveryMessageTypeWithItsHeadersAndProperties() {
         application.get("types");

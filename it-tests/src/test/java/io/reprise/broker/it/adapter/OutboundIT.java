@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Sends and receives through the connection factory, inside an application that has no class of the broker. */
+/** Sends and receives through the connection factory, inside an application that has no broker classes. */
 @ArquillianTest
 @ServerSetup(SharedBroker.class)
 class OutboundIT {

@@ -35,7 +35,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Messages that their beans can't take, on a server that they end: dead are they alone, after as many deliveries as allowed [spec 4.3]. */
+/**
+ * Tests poison messages, including ones that crash the server. Only those messages are dead-lettered, each at its
+ * delivery limit.
+ */
 @Tag("system")
 class PoisonIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -43,11 +46,14 @@ class PoisonIT {
     private static final int UNDELIVERED_LIMIT = 4;
     private static final int POISON_LIMIT = 3;
     private static final int BACKOFF_LIMIT = 4;
-    /** One for each session: after more of them the sessions' own rests could be longer than the first one's wait. */
+    /**
+     * The number of failing messages ahead of the good one: one per session. With more, the sessions' own backoff could
+     * exceed the first message's redelivery delay.
+     */
     private static final int FAILING_BEFORE = 8;
-    /** Waits after each failure, as the bean's activation says. */
+    /** The redelivery delay after each failure, as configured in the bean's activation properties. */
     private static final long[] WAITS_MILLIS = {2_000, 3_000, 3_000};
-    /** What two clocks of one machine may differ in over such a wait. */
+    /** The difference allowed between two clocks of one machine over such a delay. */
     private static final long TOLERANCE_MILLIS = 2;
 
     private static RunningBroker broker;
@@ -82,8 +88,10 @@ class PoisonIT {
     }
 
     /**
-     * TIBCO's scenario and the poison message in one, as each halt is a boot: t1 and p end the server from within their beans, n1 is in
-     * another session's bean at one of the ends, n2 to n6 come and go meanwhile, t2 to t5 are sent ahead to t1's session.
+     * Combines the scenario of {@code UndeliveredTest} with a poison message, because every halt costs a server boot.
+     *
+     * <p>Messages t1 and p halt the server from within their beans. Message n1 is being processed in another session
+     * during one of the halts, n2 to n6 are processed between halts, and t2 to t5 are prefetched by t1's session.
      */
     @Test
     void aMessageThatEndsTheServerIsDeadAfterItsLimitAndItsNeighboursAreUntouched() {
@@ -92,7 +100,7 @@ class PoisonIT {
         calls.hold("t1");
         calls.hold("n1");
         calls.answer("p", "halt");
-        // All of them are there when the session looks.
+        // Pause egress, so that all five messages are on the queue when the session prefetches.
         broker.client().changeQueue("it.undelivered", Map.of("egressEnabled", false));
         send("it.undelivered", "t1", "t2", "t3", "t4", "t5");
         broker.client().changeQueue("it.undelivered", Map.of("egressEnabled", true));
@@ -132,7 +140,7 @@ class PoisonIT {
         assertThat(ahead).allSatisfy(name -> assertThat(calls.heard(name)).containsExactly("#1"));
         assertThat(passing).allSatisfy(name -> assertThat(calls.heard(name)).containsExactly("#1"));
         assertThat(calls.heard("n1")).containsExactly("#1", "#2 again");
-        // The first delivery had just begun at the end: it may be missed, once.
+        // The first delivery had just begun when the server halted, so that one attempt may go uncounted.
         assertThat(calls.heard("p"))
                 .hasSizeBetween(POISON_LIMIT, POISON_LIMIT + 1)
                 .endsWith("#2 again", "#3 again");
@@ -172,7 +180,7 @@ class PoisonIT {
         });
     }
 
-    /** A delivery of the bean that fails. */
+    /** One delivery to {@code BackoffBean}. */
     private record Attempt(String name, int count, long begunNanos, long endedNanos) {
         static Attempt of(String line) {
             String[] words = line.split(" ");
@@ -204,7 +212,7 @@ class PoisonIT {
         application.call("POST", "send?queue=" + queue + parameters);
     }
 
-    /** The message that ends the server is with its bean before its sender has its answer, or after. */
+    /** Sends the message that halts the server. The server may halt before the sender gets its response. */
     private static void sendTheEnd(String text) {
         try {
             broker.client().sendToQueue("it.poison", text);
@@ -213,7 +221,10 @@ class PoisonIT {
         }
     }
 
-    /** An entry that is begun later than a delivery's least age carries its mark [LOG.md L24]: then that is on disk. */
+    /**
+     * Publishes until the current deliveries are recorded on disk. A log entry records every delivery that has reached
+     * a minimum age when the entry is started [LOG.md L24].
+     */
     private static void publishUntilMarked() {
         long presented = System.nanoTime();
         long begun;
@@ -235,7 +246,7 @@ class PoisonIT {
         broker.client().awaitReady(PATIENCE);
     }
 
-    /** Whether the bean has it. */
+    /** Waits until the poison message is delivered or dead-lettered, and returns whether it was delivered. */
     private static boolean poisonIsPresentedOrDead() {
         Awaitility.await("the poison to be presented or dead")
                 .atMost(PATIENCE)
@@ -251,7 +262,10 @@ class PoisonIT {
                 .until(() -> broker.client().depth(queue) == depth);
     }
 
-    /** By name, how often each was delivered where it died; takes them away. Ends the server, as a broker in this process looks at them. */
+    /**
+     * Returns the delivery count of each dead-lettered message by name, and purges them. Kills the server first,
+     * because an embedded broker reads the queue.
+     */
     private static Map<String, Integer> deadMessages() {
         broker.server().kill();
         calls.cut();

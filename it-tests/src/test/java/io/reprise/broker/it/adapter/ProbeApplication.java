@@ -22,7 +22,7 @@ import org.awaitility.Awaitility;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
-/** A web application of probe beans: what it is made of, and what its beans saw. */
+/** A web application of probe beans. Builds and deploys its archive, and reads the lines that its beans recorded. */
 final class ProbeApplication {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration LOOK_EVERY = Duration.ofMillis(20);
@@ -38,12 +38,12 @@ final class ProbeApplication {
         this.name = name;
     }
 
-    /** An application on the shared server. */
+    /** Returns an application on the shared server. */
     static ProbeApplication shared(String name) {
         return new ProbeApplication(SharedBroker::management, SharedBroker.httpUri(), name);
     }
 
-    /** The archive {@code <name>.war} with these classes and what every probe has. */
+    /** Builds {@code <name>.war} from the given classes and the classes that all probes need. */
     WebArchive archive(Class<?>... classes) {
         return ShrinkWrap.create(WebArchive.class, name + ".war")
                 .addClasses(AskedServlet.class, Caller.class, Orders.class, ProbeServlet.class, Seen.class)
@@ -63,7 +63,7 @@ final class ProbeApplication {
         management.get().undeploy(name + ".war");
     }
 
-    /** What was seen so far, in order. */
+    /** Returns the lines recorded so far, in order. */
     List<String> seen() {
         String text = call("GET", "seen").body();
         return text.isEmpty() ? List.of() : Arrays.asList(text.split("\n", -1));
@@ -73,7 +73,7 @@ final class ProbeApplication {
         return seen().stream().filter(wanted).toList();
     }
 
-    /** Returns what was seen of one bean once there are so many lines of it. */
+    /** Waits until a bean has recorded at least the given number of lines, and returns all its lines. */
     List<String> awaitSeen(String bean, int lines) {
         Predicate<String> ofBean = line -> line.startsWith(bean + " ");
         Awaitility.await(lines + " lines of " + bean)
@@ -83,7 +83,7 @@ final class ProbeApplication {
         return seen(ofBean);
     }
 
-    /** Returns when a line has been seen, whatever else was. */
+    /** Waits until the given line has been recorded. */
     void awaitSeen(String line) {
         Awaitility.await(line).atMost(PATIENCE).pollInterval(LOOK_EVERY).until(() -> seen().contains(line));
     }
@@ -96,7 +96,7 @@ final class ProbeApplication {
         call("POST", "seen?gate=" + gate);
     }
 
-    /** Calls a servlet of the application; the body of its answer, which must be 200. */
+    /** Calls a servlet of the application and returns the response body. The status must be 200. */
     String get(String path) {
         return call("GET", path).body();
     }

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The server is killed while beans receive, write to an XA datasource and send on: after recovery all of it or nothing, once. */
+/**
+ * Kills the server while beans receive, write to an XA datasource and send. After recovery, each message has been
+ * processed atomically and exactly once.
+ */
 class RecoveryIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final int MESSAGES = 300;
@@ -57,7 +60,7 @@ class RecoveryIT {
         }
 
         assertThat(lines()).hasSize(MESSAGES).doesNotHaveDuplicates();
-        // The rows follow the log, at some distance on a busy machine.
+        // The table is updated after the log, and may lag on a busy machine.
         Awaitility.await("no prepared branch")
                 .atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(broker.database().column("SELECT COUNT(*) FROM prepared_branch"))

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Replays that administrators, beans and consumers ask for, on a real server [spec 2.3–2.5]. */
+/** Tests replays that administrators, beans and consumers request, on a real server. */
 @ArquillianTest
 @RunAsClient
 @ServerSetup(SharedBroker.class)
@@ -68,7 +68,10 @@ class ReplayIT {
         client.purge("it.replayed.out");
     }
 
-    /** The delivery in progress when the replay starts is void: its transaction succeeds, and its message comes again as a new one. */
+    /**
+     * A replay voids the delivery in progress. Its transaction still commits, and its message is delivered again as a
+     * new one.
+     */
     @Test
     void givesABeanAllAgainInOrderThoughItIsInADelivery() {
         Instant from = Instant.now();

@@ -14,7 +14,7 @@ import org.awaitility.Awaitility;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
 
-/** The server's log from a moment on. */
+/** Reads the part of the server's log that was written after a given point. */
 final class ServerLog {
     private final Path file;
     private final long from;
@@ -24,13 +24,13 @@ final class ServerLog {
         this.from = from;
     }
 
-    /** From now on. */
+    /** Returns a view that starts at the current end of the log. */
     static ServerLog fromNow() {
         Path log = SharedBroker.log();
         return new ServerLog(log, log.toFile().length());
     }
 
-    /** Lets the adapter say what becomes of each branch. */
+    /** Enables the adapter's debug logging of each XA branch's outcome. */
     static void showBranches(ServerManagement management) {
         ModelNode add = Operations.createAddOperation(
                 Operations.createAddress("subsystem", "logging", "logger", "io.reprise.broker.ra.xa"));

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A bean in one VPN that sends on in another and writes to a database, on a server that is killed meanwhile: three branches, whole or not there. */
+/**
+ * Kills the server while a bean receives in one VPN, sends to another and writes to a database. The three XA branches
+ * must commit together or not at all.
+ */
 @Tag("system")
 class SeveralVpnsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);

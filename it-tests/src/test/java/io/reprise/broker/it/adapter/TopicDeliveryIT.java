@@ -27,7 +27,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Topics without durable subscription, live subscribers, temporary destinations and direct sending, on a real server. */
+/**
+ * Tests non-durable topic subscriptions, live subscribers, temporary destinations and direct messages on a real server.
+ */
 @ArquillianTest
 @RunAsClient
 @ServerSetup(SharedBroker.class)
@@ -89,7 +91,10 @@ class TopicDeliveryIT {
         assertThat(does("publish", all)).isEqualTo("sent");
     }
 
-    /** What the live bean saw of one subject, once it is so much: others have snapshots of other tests. */
+    /**
+     * Waits for the live bean's lines about one subject and returns them. Other subjects may have snapshots from other
+     * tests.
+     */
     private List<String> awaitTicks(String subject, int lines) {
         Predicate<String> ofSubject = line -> line.startsWith("ticks ") && line.contains(" " + subject + ".");
         Awaitility.await(lines + " of " + subject)

@@ -21,11 +21,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The table of spec 4.3 for receiving clients, in every acknowledge mode: what an event does to the count and the redelivered flag of
- * the message that was presented, and of the ones behind it. Written as {@code text:count}, with {@code !} where the flag is set.
+ * Tests the delivery counting rules (see docs/redelivery.md) for receiving clients, in every acknowledge mode. Each row
+ * shows how an event changes the delivery count and redelivered flag of the presented message and of the messages
+ * behind it. A message is written as {@code text:count}, followed by {@code !} if the flag is set.
  */
 class CountingRulesTest extends EmbeddedFixture {
-    /** The acknowledge modes, with the one beyond the standard. */
+    /** The standard acknowledge modes, plus individual acknowledgement. */
     enum Mode {
         AUTO(Session.AUTO_ACKNOWLEDGE),
         DUPS_OK(Session.DUPS_OK_ACKNOWLEDGE),
@@ -40,7 +41,7 @@ class CountingRulesTest extends EmbeddedFixture {
         }
     }
 
-    /** What happens after the first of two messages was received. */
+    /** An event that follows the receipt of the first of two messages. */
     enum Event {
         ACKNOWLEDGE {
             @Override
@@ -132,7 +133,7 @@ class CountingRulesTest extends EmbeddedFixture {
                 received.connection().start();
             }
         },
-        /** Nobody closes anything: the broker ends under its clients. */
+        /** The broker stops while its clients are still open. */
         RESTART_BROKER {
             @Override
             void happen(Received received) {
@@ -143,7 +144,7 @@ class CountingRulesTest extends EmbeddedFixture {
         abstract void happen(Received received) throws JMSException;
     }
 
-    /** A message in the application's hands, and how it got there. */
+    /** A received message, with the connection, session and consumer that received it. */
     record Received(Connection connection, Session session, MessageConsumer consumer, Message first) {}
 
     @ParameterizedTest(name = "{0} {1}: {2}")
@@ -230,7 +231,7 @@ class CountingRulesTest extends EmbeddedFixture {
         assertThat(left()).isEqualTo("b:1");
     }
 
-    /** What a listener does with the first message it gets. */
+    /** A listener's reaction to its first message. */
     enum Reaction {
         THROW {
             @Override

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a Jakarta Messaging client sees of dead messages [spec 4.3]. */
+/** Tests how dead-lettered messages appear to a Jakarta Messaging client. */
 class DeadMessageTest extends EmbeddedFixture {
     private static final String DEATH = "JMS_Reprise_Death";
 
@@ -47,7 +47,7 @@ class DeadMessageTest extends EmbeddedFixture {
         broker.administration().purge(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE");
     }
 
-    /** The next message fails, and with it dies. */
+    /** Rolls back the next message, which dead-letters it. */
     private void failNext() throws JMSException {
         try (Session session = session(Session.SESSION_TRANSACTED);
                 MessageConsumer consumer = session.createConsumer(queue)) {
@@ -142,7 +142,7 @@ class DeadMessageTest extends EmbeddedFixture {
         }
 
         Awaitility.await()
-                .until(() -> statistics().spooledMsgCount() == 0); // who rolls back doesn't wait for the death
+                .until(() -> statistics().spooledMsgCount() == 0); // rollback does not wait for the dead-lettering
         MessageConsumer consumer = session(Session.AUTO_ACKNOWLEDGE).createConsumer(dead);
         assertThat(text(consumer.receive(LONG))).isEqualTo("preserve=null");
         assertThat(text(consumer.receive(LONG))).isEqualTo("preserve=true");

@@ -14,11 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An application with its broker in a virtual machine of its own: receives one message from each queue it is told, holds them until
- * the log says so, and ends without a word: halted by itself, or killed.
+ * An application with an embedded broker in a separate JVM. It receives one message from each given queue and waits
+ * until the deliveries are recorded in the log. Then it halts or is killed, without closing anything.
  */
 final class HoldingProcess {
-    /** Far more than the age at which the next entry marks a delivery. */
+    /** Far longer than the age at which the next log entry records a delivery as presented. */
     private static final Duration MARKED_BY_THEN = Duration.ofMillis(20);
 
     private static final String HOLDS = "holds";
@@ -27,10 +27,10 @@ final class HoldingProcess {
 
     private HoldingProcess() {}
 
-    /** What it receives from: a queue, by a session of this acknowledge mode. */
+    /** A queue to receive from, and the acknowledge mode of the session. */
     record Held(String queue, int mode) {}
 
-    /** Runs one that halts inside the application's code. */
+    /** Runs a process that halts in application code while it holds the message. */
     static void runUntilItHalts(TestSchema database, Held held) throws IOException, InterruptedException {
         try (JavaProcess process = start(database, "halt", List.of(held))) {
             if (process.exitStatus() != HALTED || !process.said().contains(HOLDS)) {
@@ -39,7 +39,7 @@ final class HoldingProcess {
         }
     }
 
-    /** Runs one that is killed while it holds them. */
+    /** Runs a process and kills it while it holds the messages. */
     static void runAndKill(TestSchema database, List<Held> held) throws IOException {
         try (JavaProcess process = start(database, "hold", held)) {
             process.awaitLine(HOLDS);
@@ -53,7 +53,10 @@ final class HoldingProcess {
         return JavaProcess.start(List.of("-Xmx128m", "-XX:TieredStopAtLevel=1"), HoldingProcess.class, arguments);
     }
 
-    /** Arguments: URL, user, password, how it ends, then for each queue its name and the acknowledge mode. */
+    /**
+     * Takes the JDBC URL, user, password and {@code halt} or {@code hold}, then a name and an acknowledge mode for each
+     * queue.
+     */
     public static void main(String[] args) throws JMSException, IOException {
         EmbeddedBroker broker = EmbeddedBroker.start(args[0], args[1], args[2]);
         Connection connection = broker.connectionFactory().createConnection();
@@ -67,7 +70,7 @@ final class HoldingProcess {
         if (args[3].equals("halt")) {
             Runtime.getRuntime().halt(HALTED);
         }
-        // Until it is killed; its parent's end is the end of its input.
+        // Wait to be killed. Standard input ends if the parent process exits.
         while (System.in.read() >= 0) {}
     }
 
@@ -78,7 +81,10 @@ final class HoldingProcess {
         }
     }
 
-    /** An entry that is begun later than a delivery's least age carries its mark [LOG.md L24]: then that is on disk. */
+    /**
+     * Publishes until the deliveries are recorded on disk. A log entry records every delivery that has reached a
+     * minimum age when the entry is started [LOG.md L24].
+     */
     private static void publishUntilMarked(EmbeddedBroker broker, Connection connection) throws JMSException {
         long presented = System.nanoTime();
         try (Session session = connection.createSession(Session.AUTO_ACKNOWLEDGE);

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The row of the killed client in the table of spec 4.3, in a process that is really killed; the others are {@link CountingRulesTest}'s. */
+/** Tests the delivery counts after a client's process is killed. {@link CountingRulesTest} covers the other events. */
 @Tag("system")
 class KilledClientTest extends EmbeddedFixture {
     private static final int INDIVIDUAL = 101;

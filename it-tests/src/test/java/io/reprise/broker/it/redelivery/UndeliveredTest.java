@@ -32,14 +32,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * What TIBCO documents as a limitation of EMS: five messages are sent ahead, the application sees the first one and ends, four times,
- * and all five are in the undelivered queue. Here it is that one [spec 4.3].
+ * Tests a case that TIBCO documents as a limitation of EMS. Five messages are prefetched, and the application receives
+ * the first and then terminates, four times in a row. EMS moves all five to the undelivered queue; Reprise moves only
+ * the first.
  */
 class UndeliveredTest extends EmbeddedFixture {
     private static final int LIMIT = 4;
     private static final int MESSAGES = 5;
 
-    /** How the application that has received the first message ends. */
+    /** How the application terminates after receiving the first message. */
     enum Ending {
         CONNECTION_CLOSED {
             @Override
@@ -68,7 +69,7 @@ class UndeliveredTest extends EmbeddedFixture {
                 }
             }
         },
-        /** Neither session nor flow is closed: the broker ends under them. */
+        /** The broker stops while the session and the flow are still open. */
         SESSION_OF_THE_SEAM_DROPPED {
             @Override
             void receiveAndEnd(UndeliveredTest test) throws JMSException {

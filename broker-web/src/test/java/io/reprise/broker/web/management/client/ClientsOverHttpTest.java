@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Clients, flows and refusals under {@code monitor} (spec 1.5, 5.1). */
+/** Tests the clients, flows and rejections in the {@code monitor} API. */
 class ClientsOverHttpTest {
     private static final String MONITOR = "SEMP/v2/monitor/msgVpns/default/";
 

@@ -39,7 +39,7 @@ class LoggedMessagesTest {
 
     private final TestEngine engine = server.engine();
 
-    /** Messages 10, 20, … 250, taken in at 1000 s, 1001 s, … */
+    /** Logs the messages with ids 10, 20, … 250, spooled at 1000 s, 1001 s and so on. */
     @BeforeEach
     void logMessages() {
         server.vpn()
@@ -67,7 +67,7 @@ class LoggedMessagesTest {
         return tens.mapToObj(i -> Integer.toString(i * 10)).toList();
     }
 
-    /** Every page from a first query on; after the first of them something happens. */
+    /** Returns the message ids of all pages of a query, and runs {@code afterFirst} after reading the first page. */
     private List<String> allPages(String firstQuery, Runnable afterFirst) {
         List<String> seen = new ArrayList<>();
         String query = firstQuery;

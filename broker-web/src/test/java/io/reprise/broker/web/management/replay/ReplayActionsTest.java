@@ -60,7 +60,7 @@ class ReplayActionsTest {
                         .toArray(Message[]::new));
     }
 
-    /** The actions that the engine accepted, such as {@code start queue q}. */
+    /** Returns the actions that the engine accepted, such as {@code start queue q}. */
     private List<String> done() {
         return engine.actions().stream()
                 .filter(Call::hasReturned)

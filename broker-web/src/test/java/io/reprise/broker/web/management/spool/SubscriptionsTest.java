@@ -63,7 +63,7 @@ class SubscriptionsTest {
         assertThat(first.meta().getInt("count")).isEqualTo(3);
     }
 
-    /** It has no version: conditions can say that it is there, or not, and nothing else. */
+    /** A subscription has no version, so a precondition can only test whether it exists. */
     @Test
     void holdsToTheConditionsOfACall() {
         addAll("a");

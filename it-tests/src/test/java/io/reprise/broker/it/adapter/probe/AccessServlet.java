@@ -7,7 +7,10 @@ import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.transaction.Status;
 
-/** {@code GET /access?do=…&user=…&password=…&topic=…&queue=…}: what a user may; without one, what the application itself may. */
+/**
+ * {@code GET /access?do=…&user=…&password=…&topic=…&queue=…} sends or receives as the given user, or as the application
+ * itself if no user is given.
+ */
 @WebServlet("/access")
 public class AccessServlet extends AskedServlet {
     private static final long serialVersionUID = 1L;

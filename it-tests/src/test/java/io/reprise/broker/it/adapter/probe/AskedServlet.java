@@ -9,13 +9,13 @@ import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 
 /**
- * {@code GET ?do=…}: does something with the connection factory that an application looks up, and answers what came of it: a refusal is an
- * answer too.
+ * Base class of servlets that run the command in {@code GET ?do=…} with the application's connection factory. The
+ * response is the command's result, or a description of its exception.
  */
 public abstract class AskedServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    /** How long messages are waited for. */
+    /** The receive timeout. */
     static final long PATIENCE_MILLIS = 10_000;
 
     @Resource(lookup = "java:/jms/RepriseConnectionFactory")
@@ -38,14 +38,10 @@ public abstract class AskedServlet extends HttpServlet {
         }
     }
 
-    /**
-     * Does it.
-     *
-     * @return what came of it
-     */
+    /** Runs the command and returns its result. */
     abstract String run(String what, HttpServletRequest request) throws Exception;
 
-    /** What is answered where that threw. */
+    /** Returns the response text for a command that threw. */
     String refused(Exception e) {
         return e.getClass().getSimpleName() + ": " + e.getMessage();
     }

@@ -7,7 +7,7 @@ import jakarta.ejb.TransactionManagementType;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/** No transaction of the container: Auto-acknowledge. */
+/** A bean without a container transaction, in Auto-acknowledge mode. */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),

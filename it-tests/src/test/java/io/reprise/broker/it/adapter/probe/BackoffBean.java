@@ -11,8 +11,9 @@ import jakarta.jms.MessageListener;
 import jakarta.jms.TextMessage;
 
 /**
- * Fails at every message but the good one, by an exception at every tenth: each waits longer every time. Notes {@code backoff <name>
- * #<count> <begun> <ended>}, nanoseconds.
+ * Fails every message except the one named {@code good}, so that the redelivery delay grows. Every tenth message fails
+ * with an exception, and the others with a rollback. Records {@code backoff <name> #<count> <start> <end>}, with times
+ * in nanoseconds.
  */
 @MessageDriven(
         activationConfig = {

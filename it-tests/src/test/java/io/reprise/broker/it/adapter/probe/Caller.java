@@ -9,13 +9,18 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** Tells the test's process what a bean sees, which no end of this process can undo, and asks it what the bean shall do. */
+/**
+ * Reports a delivery to the test's process, where the report survives a server crash, and asks what the bean should do.
+ */
 public final class Caller {
     private static final int HALTED = 137;
 
     private Caller() {}
 
-    /** Returns, throws, or ends this process, as the one who listens at that port of the loopback address says. */
+    /**
+     * Reports the delivery to the test at the given loopback port. Then returns, throws or halts this JVM, as the test
+     * instructs.
+     */
     static void obey(int port, String seen) {
         String answer = ask(port, seen);
         switch (answer) {
