@@ -33,7 +33,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each right, on each protocol, for each way to send or reach a message, before and after the right is revoked. */
+/**
+ * Tests each right on each protocol, for each operation that sends or reads a message, before and after the right is
+ * revoked.
+ */
 @Tag("system")
 @ArquillianTest
 @RunAsClient
@@ -61,7 +64,7 @@ class AccessMatrixIT {
         PERMISSION
     }
 
-    /** A way, the right that it needs beside {@link Right#CONNECT}, and the protocols that offer it. */
+    /** An operation, the right that it needs in addition to {@link Right#CONNECT}, and the protocols that offer it. */
     private record Row(Way way, Right needs, List<ProtocolWays> protocols) {}
 
     private record Cell(Row row, ProtocolWays protocol, String name) {}
@@ -164,7 +167,7 @@ class AccessMatrixIT {
         return cells;
     }
 
-    /** Puts one message where only this way finds it. */
+    /** Stores one message where only this operation finds it. */
     private static void prepare(Way way, ProtocolWays protocol, String name) {
         switch (way) {
             case PUBLISH, SUBSCRIBE -> {}

@@ -28,8 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every operation of the OpenAPI document, with the request that it gives as an example, tried by every role and by nobody in a real
- * server, against {@code docs/access.md}; and each example works for an administrator.
+ * Sends the example request of every OpenAPI operation to a real server, as each role and anonymously, and checks the
+ * results against docs/access.md. Also checks that each example works for an administrator.
  */
 @RunAsClient
 class AccessTableIT extends ManagementSuite {
@@ -103,7 +103,10 @@ class AccessTableIT extends ManagementSuite {
         return who.startsWith("every") || List.of(who.split(", ")).contains(user);
     }
 
-    /** A stream never ends: it is asked for with a parameter for which it is refused, once it is known who asks. */
+    /**
+     * Sends the example request. A stream never ends, so its request gets an unknown parameter, which is rejected after
+     * authorization.
+     */
     private static Answer send(Api api, ApiOperation operation, Map<String, String> values) {
         String path = operation.path(values);
         return api.call(

@@ -13,7 +13,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Spec 5.4 and 5.6 against the server's own security domain; each operation by each role is {@link AccessTableIT}. */
+/**
+ * Tests authentication, health and metrics against the server's own security domain. {@link AccessTableIT} tests each
+ * operation with each role.
+ */
 @RunAsClient
 class HttpAccessIT extends ManagementSuite {
     @ParameterizedTest
@@ -49,7 +52,7 @@ class HttpAccessIT extends ManagementSuite {
         }
     }
 
-    /** Once only: after ten wrong passwords the server locks a user out for some minutes. */
+    /** Tries only once, because the server locks a user out for some minutes after ten wrong passwords. */
     @Test
     void asksForTheRightPassword() {
         Answer answer = Api.with("operator:guess").get("metrics");
@@ -109,7 +112,7 @@ class HttpAccessIT extends ManagementSuite {
         assertThat(answer.sempText()).contains(name);
     }
 
-    /** There is no log here: who gets past the door is told so. */
+    /** There is no replay log, so an authorized caller gets {@code NOT_ALLOWED}. */
     @Test
     void letsAClientStartTheReplayOfWhatItMayConsumeFrom() {
         Api.createQueue("mine", "'owner':'client'");

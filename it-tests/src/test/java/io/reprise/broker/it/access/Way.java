@@ -1,6 +1,6 @@
 package io.reprise.broker.it.access;
 
-/** What a client can try, for {@link AccessMatrixIT}. */
+/** An operation that a client attempts in {@link AccessMatrixIT}. */
 public enum Way {
     PUBLISH,
     SEND_TO_QUEUE,

@@ -16,11 +16,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What a restored broker has of the messages of {@link BackupLoad}. */
+/** Checks which messages of a {@link BackupLoad} a restored broker holds. */
 final class BackupContent {
     private BackupContent() {}
 
-    /** All that was acknowledged before, nothing that was begun later, and nothing half. */
+    /**
+     * Asserts that the restored broker has all work confirmed before the backup, no work begun after it, and no partial
+     * transaction.
+     */
     static void assertOfAMoment(EmbeddedBroker restored, BackupLedger.Moment before, BackupLedger.Moment after)
             throws JMSException {
         Set<String> audit = BackupContent.drain(restored, BackupLoad.AUDIT);
@@ -42,7 +45,7 @@ final class BackupContent {
         return name.substring(0, dash + 1) + (Integer.parseInt(name.substring(dash + 1)) ^ 1);
     }
 
-    /** Those of the same publisher before it: what was committed before is there too. */
+    /** Returns the names of the messages that the same publisher sent before this one. */
     static List<String> earlier(String name) {
         int dash = name.indexOf('-');
         List<String> names = new ArrayList<>();
@@ -52,7 +55,7 @@ final class BackupContent {
         return names;
     }
 
-    /** Each message once, with the body it was sent with. */
+    /** Receives all messages and returns their names. Asserts that each arrives once, with its original body. */
     static Set<String> drain(EmbeddedBroker broker, String queue) throws JMSException {
         List<String> names = new ArrayList<>();
         long count = broker.administration()

@@ -4,18 +4,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** What publishers and consumers know of their messages: what they began, and what was acknowledged to them. Thread-safe. */
+/** Records the sends and acknowledgements that clients began, and those that the broker confirmed. Thread-safe. */
 final class BackupLedger {
     final Set<String> tried = ConcurrentHashMap.newKeySet();
     final Set<String> stored = ConcurrentHashMap.newKeySet();
     final Set<String> taken = ConcurrentHashMap.newKeySet();
     final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
 
-    /** As it stands. */
+    /** A copy of the ledger at one point in time. */
     record Moment(Set<String> tried, Set<String> stored, Set<String> taken, Set<String> acknowledged) {}
 
     /**
-     * What is acknowledged is read first, what was begun last: so a moment never holds an end without its beginning.
+     * Copies the confirmed sets before the begun sets, so that a snapshot never has a confirmation without its attempt.
      */
     Moment now() {
         Set<String> acknowledgedNow = new TreeSet<>(acknowledged);

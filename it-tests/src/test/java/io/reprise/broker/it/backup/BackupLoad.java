@@ -14,7 +14,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Publishers that send pairs in transactions, every tenth pair with a body that is stored ahead of its entry, and consumers of one queue. */
+/**
+ * Generates load during a backup. Publishers send pairs of messages in transactions, and consumers drain one queue.
+ * Every tenth pair has bodies so large that they are stored before their log entry.
+ */
 final class BackupLoad implements AutoCloseable {
     static final String TOPIC = "backup/load";
     static final String WORK = "work";
@@ -42,7 +45,7 @@ final class BackupLoad implements AutoCloseable {
         }
     }
 
-    /** The body of a message of that name: what the name says, and nothing else. */
+    /** Returns the body of the message with this name. The body depends only on the name. */
     static String body(String name) {
         boolean large = Integer.parseInt(name.substring(name.indexOf('-') + 1)) / 2 % 10 == 3;
         return name + ":" + (large ? name.repeat(LARGE / name.length()) : "");
@@ -88,7 +91,7 @@ final class BackupLoad implements AutoCloseable {
         return null;
     }
 
-    /** Ends it; what any of its threads failed with comes out. */
+    /** Stops the load, and throws the failure of any of its threads. */
     @Override
     public void close() throws Exception {
         over = true;

@@ -38,11 +38,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The backup of docs/operations.md, by MariaDB's own programs, and what a broker makes of it on an empty database [spec 1.2]. */
+/**
+ * Tests the backup procedure of docs/backup.md with MariaDB's own tools, and a broker's start on the restored database.
+ */
 @Timeout(300)
 @Tag("system")
 class BackupTest {
-    /** The statements of the guide. */
+    /** This statement and the next are the ones in docs/backup.md. */
     static final String MINT = "UPDATE vpn SET origin_mark = NULL";
 
     static final String KEEP = "UPDATE vpn SET origin_mark ="
@@ -128,7 +130,10 @@ class BackupTest {
         }
     }
 
-    /** For what the database can't know: a copy of its files [docs/operations.md]. */
+    /**
+     * A file-level copy cannot be detected from the database, so the operator requests a new origin (see
+     * docs/backup.md).
+     */
     @Test
     void toldSoItMintsAnOriginAlsoForACopyOfTheFiles() throws Exception {
         execute("CREATE DATABASE copied");
@@ -144,7 +149,7 @@ class BackupTest {
         }
     }
 
-    /** The way to move a database by a dump with its broker stopped: nobody goes on with the old one. */
+    /** This is how to move a database by a dump: the broker is stopped, and the old database is not used again. */
     @Test
     void toldSoItKeepsItsOriginWhereTheDatabaseWasMoved() throws Exception {
         Path dump = folder.resolve("moved.sql");
@@ -164,7 +169,10 @@ class BackupTest {
         }
     }
 
-    /** In the original the numbering goes on, with other messages at the same places. */
+    /**
+     * The original continues the same epoch, so its sequence numbers may identify different messages than the restored
+     * broker's.
+     */
     @Test
     void theNumberingOfASubjectBeginsAnewBehindARestoredBackup() throws Exception {
         Path dump = folder.resolve("subjects.sql");
@@ -234,7 +242,7 @@ class BackupTest {
         }
     }
 
-    /** Publishes on a subject and hears it; the epoch of its place. */
+    /** Publishes on a subject, receives the message as a live subscriber, and returns its epoch. */
     private static long epochOf(EmbeddedBroker broker, String text) throws JMSException {
         try (Connection connection = broker.connectionFactory().createConnection();
                 Session session = connection.createSession(Session.AUTO_ACKNOWLEDGE);

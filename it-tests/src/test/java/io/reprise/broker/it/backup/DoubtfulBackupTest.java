@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Transactions that are in doubt while a backup is taken are in doubt in what is restored, and can be decided there [docs/operations.md]. */
+/**
+ * Tests that transactions that are in doubt during a backup are still in doubt after the restore, and can be completed
+ * there (see docs/backup.md).
+ */
 @Timeout(300)
 @Tag("system")
 class DoubtfulBackupTest {
@@ -57,7 +60,7 @@ class DoubtfulBackupTest {
                 prepareWithOne(vpn, ROLLED_BACK, "of b");
                 prepareWithOne(vpn, LEFT, "x".repeat(400_000));
                 DatabaseDump.write(server, EmbeddedMariaDb.DATABASE, dump);
-                vpn.rollbackPrepared(COMMITTED).orThrow(); // nothing that the backup knows of
+                vpn.rollbackPrepared(COMMITTED).orThrow(); // Happens after the dump, so the backup does not contain it.
             }
 
             DatabaseDump.load(other, EmbeddedMariaDb.DATABASE, dump);
@@ -86,7 +89,7 @@ class DoubtfulBackupTest {
         return Message.to(TopicName.queueTopic(BackupLoad.WORK)).text(body).build();
     }
 
-    /** A branch that acknowledges the next message and publishes another. */
+    /** Prepares a branch that acknowledges the next message and publishes another. */
     private static void prepareWithOne(MessageVpn vpn, BranchId branch, String body) {
         Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, BackupLoad.WORK, "doubtful"));
         DeliverySession session = flow.openSession();
@@ -97,7 +100,7 @@ class DoubtfulBackupTest {
         session.close();
     }
 
-    /** What waits on the queue; it is left there. */
+    /** Returns the bodies of the deliverable messages, and leaves the messages on the queue. */
     private static List<String> bodies(MessageVpn vpn) {
         List<String> bodies = new ArrayList<>();
         Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, BackupLoad.WORK, "reader"));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A copy of the database's files as a snapshot of its disk has them, taken under load [docs/operations.md]. */
+/** Tests a copy of the database's files that is taken under load, as a disk snapshot would be (see docs/backup.md). */
 @Timeout(300)
 @Tag("system")
 class PhysicalBackupTest {

@@ -30,7 +30,10 @@ import org.apache.qpid.jms.JmsConnectionFactory;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
 
-/** Durable publish to consume with stock Qpid JMS, over Reprise and a non-paging Artemis in one server; and idle connections. */
+/**
+ * Measures durable publish-to-consume throughput with stock Qpid JMS, against Reprise and a non-paging Artemis in one
+ * server. Also measures idle connections.
+ */
 final class AmqpBenchmark {
     private static final String IDLE_ROW = "idle-connections";
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -6,9 +6,11 @@ import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
 
 /**
- * Makes the server's own broker ready: queues; enough connections and threads for every sender and session; and a session's own
- * transactions in its managed connections. No queue pages, except the one that
- * measures paging. {@code bench.journalTimeout} sets the journal buffer timeout, in nanoseconds.
+ * Configures the server's Artemis broker for the benchmark. It creates the queues, provides enough connections and
+ * threads for every sender and session, and allows local transactions on managed connections.
+ *
+ * <p>Paging is disabled for every queue except the one that measures paging. {@code bench.journalTimeout} sets the
+ * journal buffer timeout, in nanoseconds.
  */
 final class ArtemisSetup {
     private static final long NO_PAGING_BELOW_BYTES = 1L << 30;
@@ -61,7 +63,6 @@ final class ArtemisSetup {
         management.call(unpaged);
     }
 
-    /** Where a queue of it is bound. */
     static String jndiName(String queue) {
         return "java:/jms/queue/" + queue;
     }
@@ -71,7 +72,7 @@ final class ArtemisSetup {
         return management.call(Operations.createOperation(operation, address(kind, queue)));
     }
 
-    /** Which journal it found. */
+    /** Returns the journal type that Artemis reported in the server log. */
     static String journal(List<String> serverLog) {
         boolean aio = serverLog.stream().anyMatch(line -> line.contains("AMQ221012"));
         boolean nio = serverLog.stream().anyMatch(line -> line.contains("AMQ221013"));

@@ -6,7 +6,7 @@ import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
-/** Packs the application: for both brokers the same classes, only the descriptors name the broker. */
+/** Builds the benchmark application. Both brokers get the same classes, and only the descriptors differ. */
 final class BenchArchive {
     private final Peer peer;
     private final List<BenchBean> deployed;

@@ -10,18 +10,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What is to be measured, from system properties.
+ * The benchmark's options, read from system properties.
  *
  * @param rounds {@code bench.rounds}: how often each row is measured with each broker
  * @param firstRound rounds before 1 are discarded; {@code bench.warmUpRounds} is their number
- * @param window {@code bench.seconds}: how long each time
- * @param rows {@code bench.rows}: names or beginnings of names, comma between them; empty for all
+ * @param window {@code bench.seconds}: the duration of one measurement
+ * @param rows {@code bench.rows}: comma-separated row names or name prefixes; empty for all
  * @param exact {@code bench.exact}: whether {@code rows} holds whole names only
  * @param peers {@code bench.peers}: {@code reprise}, {@code artemis} or, if empty, both
  * @param ahead {@code bench.ahead}: how many messages senders may be ahead of receivers
- * @param replayed {@code bench.replayed}: how many messages the log holds that is replayed
- * @param streams {@code bench.streams}: how many live subscribers there are by server-sent events, at least one
- * @param binlog {@code bench.binlog}: whether the database writes its binary log, durably
+ * @param replayed {@code bench.replayed}: the number of messages in the log that is replayed
+ * @param streams {@code bench.streams}: the number of live subscribers that use server-sent events, at least one
+ * @param binlog {@code bench.binlog}: whether the database writes a durable binary log
  */
 record BenchOptions(
         int rounds,
@@ -58,20 +58,20 @@ record BenchOptions(
         return new String[] {"-Xms2g", "-Xmx2g", "-XX:+AlwaysPreTouch", "-XX:+UseTransparentHugePages"};
     }
 
-    /** A fresh database in this folder. */
+    /** Returns the settings of a new database in this folder. */
     MariaDbSettings database(Path folder) {
         MariaDbSettings settings = MariaDbSettings.temporary(folder);
         return binlog ? settings.with("--log-bin=binlog").with("--sync-binlog=1") : settings;
     }
 
-    /** The engine's keys that are set for this run. */
+    /** Returns the engine's system properties that are set for this run. */
     static Map<String, String> engineKeys() {
         return System.getProperties().stringPropertyNames().stream()
                 .filter(name -> name.startsWith(ENGINE_KEYS))
                 .collect(Collectors.toMap(Function.identity(), System::getProperty));
     }
 
-    /** Runs before each measurement and does not count. */
+    /** Returns the duration of the unmeasured warm-up before each measurement. */
     Duration warmUp() {
         return window.dividedBy(4);
     }

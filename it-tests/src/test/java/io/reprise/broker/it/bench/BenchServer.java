@@ -31,12 +31,15 @@ import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
 import org.jspecify.annotations.Nullable;
 
-/** One server with both brokers, and the application once for each. One thread. */
+/** One server that runs both brokers, with a copy of the benchmark application for each. Not thread-safe. */
 final class BenchServer implements AutoCloseable {
     private static final Duration READY_LIMIT = Duration.ofMinutes(2);
     private static final Duration RECLAIM_LIMIT = Duration.ofSeconds(3);
     private static final Duration LOOK_EVERY = Duration.ofMillis(100);
-    /** The block of the entry index that is being filled, the one before, and the history of a topic. */
+    /**
+     * Allows for the entries that are never reclaimed: the current and previous blocks of the entry index, and a
+     * topic's history.
+     */
     private static final int ENTRIES_THAT_STAY = 3_000;
 
     private static final String LOG = "bench";
@@ -56,7 +59,7 @@ final class BenchServer implements AutoCloseable {
         this.server = server;
     }
 
-    /** Starts database and server on fresh data and deploys what there is to deploy. */
+    /** Starts the database and the server on new data, and deploys the broker and the applications. */
     static BenchServer start(Path folder, BenchOptions options) throws IOException, SQLException {
         EmbeddedMariaDb database = EmbeddedMariaDb.start(options.database(Files.createTempDirectory("reprise-bench")));
         WildFlyServer server = WildFlyServer.create(ServerSettings.in(folder.resolve("server"))
@@ -135,7 +138,7 @@ final class BenchServer implements AutoCloseable {
         }
     }
 
-    /** Measures while an adapter without a broker calls the bean. */
+    /** Runs a measurement while {@link MachineryAdapter} calls the bean. */
     Sample withMachinery(BenchBean bean, Callable<Sample> measurement) throws Exception {
         server.management().deploy(MachineryArchive.create());
         server.management().deploy(BenchArchive.of(Peer.MACHINERY, bean));

@@ -13,8 +13,9 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * The main class of {@code mvn -Pbench verify}: in one server the same sender and the same bean over Reprise and over the server's
- * own Artemis, turn by turn; beside it the database alone and the server's machinery alone. See docs/benchmarks.md.
+ * The main class of {@code mvn -Pbench verify}. It runs the same sender and bean alternately against Reprise and the
+ * server's Artemis, in one server. It also measures two upper bounds: the database alone, and the container without a
+ * broker. See docs/benchmarks.md.
  */
 public final class BrokerBenchmark {
     private static final List<Logger> TALKATIVE =
@@ -57,7 +58,7 @@ public final class BrokerBenchmark {
             LiveBenchmark.run(options);
         }
         if (options.wants(SustainedRun.ROW)) {
-            // Its own database, because files that other rows have enlarged would hide growth.
+            // Uses its own database, because files that other rows have enlarged would hide growth.
             try (BenchServer server = BenchServer.start(FOLDER, options)) {
                 System.out.println(SustainedRun.run(server, options, FOLDER.resolve("sustained.md")));
             }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
-/** Turns what a socket gave of a chunked HTTP response into the lines of its body (RFC 9112 §7.1), of ASCII. One thread at a time. */
+/** Decodes a chunked HTTP response (RFC 9112 §7.1) into the lines of its ASCII body. Not thread-safe. */
 final class ChunkedLines {
     private enum State {
         STATUS,
@@ -20,10 +20,10 @@ final class ChunkedLines {
     private int leftOfChunkBytes;
 
     /**
-     * Takes all of the bytes.
+     * Consumes all of the bytes.
      *
-     * @param lines gets each line that they complete, without its end
-     * @throws IOException if the response isn't 200, or the last chunk was there
+     * @param lines receives each completed line, without its terminator
+     * @throws IOException if the status is not 200, or the last chunk has arrived
      */
     void accept(ByteBuffer bytes, Consumer<String> lines) throws IOException {
         while (bytes.hasRemaining()) {

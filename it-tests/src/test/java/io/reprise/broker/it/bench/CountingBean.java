@@ -3,7 +3,7 @@ package io.reprise.broker.it.bench;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/** The bean of both brokers: counts, in its container's transaction. Its descriptors say where it listens. */
+/** Counts messages in a container-managed transaction, for both brokers. Deployment descriptors set its queue. */
 public class CountingBean implements MessageListener {
     @Override
     public void onMessage(Message message) {

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 /**
  * CPU time in nanoseconds, by process. Requires Linux.
  *
- * @param own of this JVM
- * @param server of the brokers' processes that it started
+ * @param own the time of this JVM
+ * @param server the time of the broker processes that this JVM started
  * @param idle includes waiting for the disk
  * @param elapsed wall-clock time
  */
@@ -50,12 +50,12 @@ record CpuTime(long own, long server, long database, long idle, long elapsed) {
                 elapsed - before.elapsed);
     }
 
-    /** The share of all processors. */
+    /** Returns the time as a percentage of the capacity of all processors. */
     double percent(long nanos) {
         return 100.0 * nanos / elapsed / Runtime.getRuntime().availableProcessors();
     }
 
-    /** For an engine that runs in this JVM. */
+    /** Formats the CPU time per message of an engine that runs in this JVM. */
     String perMessage(long messages) {
         return "cpu/message: engine %5.1f µs, database %5.1f µs"
                 .formatted(own / 1e3 / messages, database / 1e3 / messages);

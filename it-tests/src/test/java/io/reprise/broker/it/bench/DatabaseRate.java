@@ -7,8 +7,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /**
- * What the database does without a broker: rows like the log's, inserted one after the other over one connection by JDBC alone,
- * each its own durable commit.
+ * Measures the database without a broker. It inserts rows like log entries over one JDBC connection, each in its own
+ * durable commit.
  */
 final class DatabaseRate implements Load.Step {
     private static final int HEAD_BYTES_A_MESSAGE = 56;
@@ -20,7 +20,7 @@ final class DatabaseRate implements Load.Step {
     private long commitNo;
 
     /**
-     * @param messages in a row
+     * @param messages the number of messages that each row represents
      */
     DatabaseRate(String url, String user, String password, int messages) throws SQLException {
         this.messages = messages;

@@ -30,8 +30,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * The engine alone, in a plain JVM over its seam: no server, no client library, no transaction manager. For profiling; also shows the
- * processor time of a message, which depends little on what else the machine does.
+ * Measures the engine through its SPI in a plain JVM, without a server, client library or transaction manager. Use it
+ * for profiling. It also prints the CPU time per message, which depends little on other load on the machine.
  */
 public final class EngineBenchmark {
     private static final int BODY_BYTES = 1024;
@@ -108,7 +108,10 @@ public final class EngineBenchmark {
         return messages;
     }
 
-    /** As in the server: senders may be a little ahead of the sessions, and what the sessions got is what counts. */
+    /**
+     * Measures the receive rate. As in the server benchmark, senders may run only a limited distance ahead of the
+     * sessions.
+     */
     private void deliver(String row, int senders, int sessions) throws Exception {
         if (!options.wants(row)) {
             return;

@@ -3,7 +3,7 @@ package io.reprise.broker.it.bench;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 
-/** A resource manager that has nothing to do and always succeeds. */
+/** An XA resource that does nothing and always succeeds. */
 final class IdleResource implements XAResource {
     @Override
     public void start(Xid xid, int flags) {}

@@ -1,6 +1,6 @@
 package io.reprise.broker.it.bench;
 
-/** A sender that waits when it is too far ahead of the beans. One thread. */
+/** A sender that waits when it is too far ahead of the beans. Not thread-safe. */
 final class LimitedSender implements Load.Step {
     private final Load.Step sender;
     private final Received received;

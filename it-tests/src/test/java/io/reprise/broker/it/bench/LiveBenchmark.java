@@ -37,8 +37,9 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The live side alone, in a plain JVM over its seam: rows {@code live-flood} (what a flood of promoted messages does to guaranteed ones) and
- * {@code live-subjects} (very many snapshots: memory, subscribing, restart). See docs/benchmarks.md.
+ * Measures live messaging through the SPI, in a plain JVM. Row {@code live-flood} shows how a flood of promoted
+ * messages affects guaranteed ones. Row {@code live-subjects} measures memory, subscription latency and restart time
+ * with many snapshots. See docs/benchmarks.md.
  */
 public final class LiveBenchmark {
     private static final int BODY_BYTES = 1024;
@@ -54,7 +55,7 @@ public final class LiveBenchmark {
         this.database = database;
     }
 
-    /** Whether any of its rows is wanted. */
+    /** Returns whether the options select any of this benchmark's rows. */
     static boolean isWanted(BenchOptions options) {
         return options.wants("live-flood") || options.wants("live-subjects");
     }
@@ -151,7 +152,7 @@ public final class LiveBenchmark {
         return now;
     }
 
-    /** One publisher, one by one. */
+    /** Measures one publisher that sends single guaranteed messages. */
     private Measured guaranteed(MessageVpn vpn) throws Exception {
         return new Load(1, Window.after(options.warmUp(), options.window())).run(Thread::new, () -> () -> {
             vpn.commit(WorkUnit.publishing(Message.to(TopicName.of("flood/guaranteed"))
@@ -174,7 +175,7 @@ public final class LiveBenchmark {
         return sent.sum() * 1e9 / (System.nanoTime() - began);
     }
 
-    /** Sends as fast as half a processor allows. */
+    /** Sends direct messages, using at most half of one processor. */
     private static void direct(MessageVpn vpn, String topic, AtomicBoolean over, LongAdder sent) {
         long began = System.nanoTime();
         var cpu = ManagementFactory.getThreadMXBean();
@@ -194,7 +195,7 @@ public final class LiveBenchmark {
         }
     }
 
-    // ---- very many subjects ----
+    // ---- many subjects ----
 
     private void subjects(int count) throws Exception {
         Broker broker = open();
@@ -247,7 +248,7 @@ public final class LiveBenchmark {
         }
     }
 
-    /** From the call to the snapshot in hand, one after the other. */
+    /** Measures the time from a subscribe call to the receipt of the snapshot, for one subscription at a time. */
     private void subscribe(MessageVpn vpn, int count) throws Exception {
         Random random = new Random(42);
         Window window = Window.after(Duration.ZERO, Duration.ofHours(1));

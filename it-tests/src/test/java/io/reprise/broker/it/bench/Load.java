@@ -12,30 +12,30 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Threads that repeat a step without a pause, from now to the end of a window; what lies wholly inside it counts. Each thread
- * has a step of its own, with its own connection or session.
+ * Runs threads that repeat a step without pauses until the end of a window. Only steps that lie entirely inside the
+ * window count. Each thread has its own step, with its own connection or session.
  *
- * @param threads how many
- * @param window what counts; what comes before warms up
+ * @param threads the number of threads
+ * @param window the measured period; the time before it is the warm-up
  */
 record Load(int threads, Window window) {
     private static final int FIRST_ROOM = 1024;
 
-    /** One thread's work, again and again. */
+    /** The work that one thread repeats. */
     interface Step extends AutoCloseable {
-        /** Does it once; how many messages that were. */
+        /** Runs the step once, and returns the number of messages that it handled. */
         int run() throws Exception;
 
         @Override
         default void close() throws Exception {}
     }
 
-    /** Makes a thread's step, on that thread. */
+    /** Creates a thread's step. Called on that thread. */
     interface StepFactory {
         Step make() throws Exception;
     }
 
-    /** Runs it. What a step throws ends the measurement and is thrown on. */
+    /** Runs the load. If a step throws, the measurement fails with that exception. */
     Measured run(ThreadFactory makesThreads, StepFactory factory) throws Exception {
         LongAdder messages = new LongAdder();
         List<Callable<long[]>> lines = new ArrayList<>(threads);

@@ -4,7 +4,7 @@ import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.ResourceAdapter;
 import org.jspecify.annotations.Nullable;
 
-/** What a bean on {@link MachineryAdapter} asks for. The server sets it before the activation. */
+/** The activation properties of a bean on {@link MachineryAdapter}. The server sets them before the activation. */
 public final class MachineryActivation implements ActivationSpec {
     private @Nullable ResourceAdapter adapter;
     private int sessions = 1;
@@ -13,7 +13,7 @@ public final class MachineryActivation implements ActivationSpec {
         return sessions;
     }
 
-    /** How many threads deliver. */
+    /** Sets the number of delivery threads. */
     public void setSessions(int sessions) {
         this.sessions = sessions;
     }

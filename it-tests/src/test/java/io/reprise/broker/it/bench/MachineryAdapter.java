@@ -15,8 +15,8 @@ import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An adapter without a broker: hands nothing, in a transaction, to beans, as fast as they take it. What it reaches is the most that
- * any broker could over the server's message-driven beans and transactions.
+ * A resource adapter without a broker. It calls beans with a null message in a transaction, as fast as possible. Its
+ * rate is the upper bound for any broker that uses the server's message-driven beans and transactions.
  */
 public final class MachineryAdapter implements ResourceAdapter {
     private final Map<MessageEndpointFactory, List<MachinerySession>> running = new ConcurrentHashMap<>();
@@ -51,7 +51,7 @@ public final class MachineryAdapter implements ResourceAdapter {
         return new XAResource[0];
     }
 
-    /** There is one, and the server asks for both of these. */
+    /** Compares by identity. The server requires an adapter to override {@code equals} and {@code hashCode}. */
     @Override
     public boolean equals(@Nullable Object other) {
         return this == other;

@@ -5,7 +5,7 @@ import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.ResourceAdapterArchive;
 
-/** Packs {@link MachineryAdapter}. */
+/** Builds the resource archive of {@link MachineryAdapter}. */
 final class MachineryArchive {
     static final String NAME = "bench-adapter.rar";
 

@@ -11,7 +11,10 @@ import java.lang.reflect.Method;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** One thread of {@link MachineryAdapter}: transaction, bean, commit of a resource that does nothing, again and again. */
+/**
+ * One thread of {@link MachineryAdapter}. It repeatedly begins a transaction, calls the bean and commits a no-op
+ * resource.
+ */
 final class MachinerySession implements Work {
     private static final long UNTIL_TRIED_AGAIN_NANOS = 10_000_000;
 
@@ -42,7 +45,7 @@ final class MachinerySession implements Work {
         }
     }
 
-    /** The bean's application may still be starting. */
+    /** Retries, because the bean's application may still be starting. Returns null if the session ends first. */
     private @Nullable MessageEndpoint endpoint() {
         while (!ended) {
             try {

@@ -5,11 +5,11 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * What a {@link Load} measured.
+ * The result of a {@link Load}.
  *
- * @param perSecond messages a second
- * @param p50Micros half of the steps took at most this long
- * @param p99Micros 99 of 100 steps took at most this long
+ * @param perSecond messages per second
+ * @param p50Micros the median duration of a step
+ * @param p99Micros the 99th percentile of a step's duration
  */
 record Measured(double perSecond, double p50Micros, double p99Micros) {
     static final Measured NOTHING = new Measured(0, 0, 0);
@@ -24,7 +24,7 @@ record Measured(double perSecond, double p50Micros, double p99Micros) {
         return new Measured(other, p50Micros, p99Micros);
     }
 
-    /** One line, from the server to the benchmark. */
+    /** Formats the result as the line that the server sends to the benchmark. */
     String line() {
         return String.format(Locale.ROOT, "%.1f %.1f %.1f", perSecond, p50Micros, p99Micros);
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Runs the part of a {@link Workloads workload} that is inside the server, and answers with a {@link Measured#line}. */
+/** Runs the server-side part of a {@link Workloads workload}, and responds with a {@link Measured#line}. */
 @WebServlet("/measure")
 public class MeasuringServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
@@ -99,7 +99,7 @@ public class MeasuringServlet extends HttpServlet {
         return Measured.NOTHING;
     }
 
-    /** Nobody sends: counts what the beans get all the same. */
+    /** Counts the messages that the beans receive during the window, without sending any. */
     private static Measured listen(Window window) {
         Received.HERE.begin(window, Integer.MAX_VALUE);
         while (window.toNanos() - System.nanoTime() > 0) {
@@ -116,7 +116,10 @@ public class MeasuringServlet extends HttpServlet {
         return senders.withPerSecond(received.perSecond());
     }
 
-    /** What was sent must be received, every message once: this is no crash test. */
+    /**
+     * Waits until the beans have received as many messages as were sent. Nothing crashes here, so the counts must be
+     * equal.
+     */
     private static void awaitDrained(Received received, long sent) {
         long deadline = System.nanoTime() + DRAIN_NANOS;
         while (received.total() < sent && System.nanoTime() - deadline < 0) {

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** QoS 1 from publishers to persistent sessions, over the EAR and, if it is installed, over RabbitMQ. */
+/** Measures QoS 1 from publishers to persistent sessions, on Reprise and, if it is installed, on RabbitMQ. */
 final class MqttBenchmark {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final ApplicationUser USER =

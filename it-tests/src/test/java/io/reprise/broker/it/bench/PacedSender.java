@@ -4,7 +4,10 @@ import jakarta.jms.JMSException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 
-/** Sends on a fixed schedule. Messages carry their scheduled time, so that a stalled sender adds to the latency. One thread. */
+/**
+ * Sends on a fixed schedule. Messages carry their scheduled time, so that a stalled sender adds to the latency. Not
+ * thread-safe.
+ */
 final class PacedSender implements Load.Step {
     private final Sender sender;
     private final long intervalNanos;

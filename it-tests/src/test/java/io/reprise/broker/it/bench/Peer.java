@@ -3,7 +3,7 @@ package io.reprise.broker.it.bench;
 import java.util.Locale;
 import java.util.Map;
 
-/** What delivers to the beans: one of the server's two brokers, or nothing but the server's own machinery. */
+/** The source of the beans' messages: one of the server's two brokers, or an adapter without a broker. */
 enum Peer {
     REPRISE("java:/jms/RepriseConnectionFactory", "broker-ear.ear#broker-rar.rar"),
     ARTEMIS("java:/JmsXA", "activemq-ra.rar"),
@@ -18,7 +18,7 @@ enum Peer {
         this.adapter = adapter;
     }
 
-    /** For people, and in names. */
+    /** Returns the name that is used in output and in file names. */
     String label() {
         return name().toLowerCase(Locale.ROOT);
     }
@@ -38,7 +38,7 @@ enum Peer {
         return adapter;
     }
 
-    /** The activation properties of its bean on a queue. */
+    /** Returns the activation properties of a bean on the given queue. */
     Map<String, String> activation(String queue, int sessions) {
         return switch (this) {
             case REPRISE ->

@@ -7,12 +7,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * What senders sent and the beans of one deployment received. It keeps senders from running far ahead of beans: without that a
- * backlog would grow, and its size would be measured. They wait together, in bursts, so that this costs no thread switch for
- * each message. Thread-safe.
+ * Counts the messages that senders sent and the beans of one deployment received.
+ *
+ * <p>It also keeps senders from running far ahead of the beans, because a growing backlog would distort the
+ * measurement. Senders pause and resume in bursts, which avoids a thread switch per message. Thread-safe.
  */
 final class Received {
-    /** Of this deployment's class loader. */
+    /** The instance of this deployment's class loader. */
     static final Received HERE = new Received();
 
     private final LongAdder inWindow = new LongAdder();
@@ -25,9 +26,9 @@ final class Received {
     private volatile boolean sendersWait;
 
     /**
-     * Forgets what was and counts what comes within the window.
+     * Resets the counters and sets the measured window.
      *
-     * @param messagesAhead how far the senders may be ahead; once they are, they wait until it is half of that
+     * @param messagesAhead how far the senders may be ahead; at that limit they wait until their lead has halved
      */
     void begin(Window counted, int messagesAhead) {
         inWindow.reset();
@@ -38,7 +39,7 @@ final class Received {
         window = counted;
     }
 
-    /** A sender is about to send; waits if it is too far ahead. */
+    /** Counts a send, and first waits if the senders are too far ahead. */
     void beforeSend() throws InterruptedException {
         if (sent.get() - received.get() >= mostAhead) {
             awaitHalf();
@@ -54,7 +55,7 @@ final class Received {
         sendersWait = false;
     }
 
-    /** A bean got a message. */
+    /** Counts a message that a bean received. */
     void add() {
         long now = received.incrementAndGet();
         if (now == 1) {
@@ -68,7 +69,7 @@ final class Received {
         }
     }
 
-    /** A bean got a message that was due to be sent at the given time. */
+    /** Counts a received message, and records its latency since the scheduled send time. */
     void addTimed(long dueNanos) {
         long now = System.nanoTime();
         if (now - window.fromNanos() >= 0) {
@@ -95,7 +96,7 @@ final class Received {
         return sent.get();
     }
 
-    /** When the first one came, by {@link System#nanoTime}. */
+    /** Returns the {@link System#nanoTime} at which the first message arrived. */
     long firstNanos() {
         return firstNanos;
     }

@@ -17,8 +17,8 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * {@code POST /replay?topic=…&count=…} publishes so many messages on a topic and forgets what beans have received. {@code GET
- * /replay?count=…} waits until they have received so many, and answers how fast that was, from the first to the last.
+ * {@code POST /replay?topic=…&count=n} publishes n messages to a topic and resets the beans' counter. {@code GET
+ * /replay?count=n} waits until the beans have received n messages, and returns the rate from the first to the last.
  */
 @WebServlet("/replay")
 public class ReplayServlet extends HttpServlet {

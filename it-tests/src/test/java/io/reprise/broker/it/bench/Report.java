@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** All figures of a run: a table for people, {@code summary.json} for programs. One thread. */
+/** Collects the results of a run, and writes them as a Markdown table, as JSON and as a chart. Not thread-safe. */
 final class Report {
     static final String RATE = "messages/s";
 
@@ -23,9 +23,9 @@ final class Report {
         this.otherName = otherName;
     }
 
-    /** A line of it. Without another broker it is a limit: the database's own, or the server's. */
+    /** One row of the report. The other series is empty for rows without a comparison, such as upper bounds. */
     record Row(String name, String unit, Series reprise, Series other) {
-        /** How many times the other broker's figure Reprise's is; of a time, the smaller the better. */
+        /** Returns Reprise's median divided by the other broker's. For a duration, lower is better. */
         double ratio() {
             return reprise.isEmpty() || other.isEmpty() ? Double.NaN : reprise.median() / other.median();
         }

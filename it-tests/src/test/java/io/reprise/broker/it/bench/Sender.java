@@ -9,8 +9,9 @@ import jakarta.jms.Session;
 import java.nio.ByteBuffer;
 
 /**
- * The sender of both brokers: one connection, session and producer, kept; persistent messages. One by one, not
- * transacted, where a send returns when the message is durable; or many in a session's transaction. One thread.
+ * Sends persistent messages to either broker over one long-lived connection, session and producer. It sends either
+ * single messages, where each send returns once the message is durable, or batches in a local transaction. Not
+ * thread-safe.
  */
 final class Sender implements Load.Step {
     static final int BODY_BYTES = 1024;
@@ -25,7 +26,7 @@ final class Sender implements Load.Step {
     private final MessageProducer producer;
 
     /**
-     * @param messages a step's, in one transaction; 1 for none
+     * @param messages the number of messages per transaction; 1 sends without a transaction
      */
     Sender(ConnectionFactory factory, String destination, int messages, int bodyBytes) throws JMSException {
         this.body = new byte[bodyBytes];
@@ -42,7 +43,7 @@ final class Sender implements Load.Step {
         producer.setDeliveryMode(jakarta.jms.DeliveryMode.PERSISTENT);
     }
 
-    /** Puts a time at the start of the following bodies. */
+    /** Writes a timestamp at the start of all following bodies. */
     void stamp(long nanos) {
         ByteBuffer.wrap(body).putLong(nanos);
     }

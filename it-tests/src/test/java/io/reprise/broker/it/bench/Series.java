@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** One figure over the rounds. One thread. */
+/** The values of one metric across the rounds. Not thread-safe. */
 final class Series {
     private final List<Double> values = new ArrayList<>();
 

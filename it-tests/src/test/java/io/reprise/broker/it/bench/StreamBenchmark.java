@@ -14,8 +14,8 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * Row {@code live-streams}: very many live subscribers by server-sent events on a server, and how late messages reach them. A delivery that is
- * missing, or comes twice, fails it. See docs/benchmarks.md.
+ * Row {@code live-streams}: measures the delivery latency to many live subscribers that use server-sent events. A
+ * missing or duplicate delivery fails the run. See docs/benchmarks.md.
  */
 final class StreamBenchmark {
     static final String ROW = "live-streams";
@@ -25,7 +25,7 @@ final class StreamBenchmark {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final Duration LOOK_EVERY = Duration.ofMillis(5);
 
-    /** What else the larger of client and server has open. */
+    /** An allowance for the other files that the client or the server has open. */
     private static final int OTHER_FILES = 2_000;
 
     private static final int FAULTS_SHOWN = 10;
@@ -46,9 +46,9 @@ final class StreamBenchmark {
     }
 
     /**
-     * Measures on a server of its own in this folder.
+     * Starts a server in the folder and runs the benchmark.
      *
-     * @throws IllegalStateException if too few files may be open, or a delivery is missing
+     * @throws IllegalStateException if the open file limit is too low, or a delivery is missing
      */
     static void run(BenchOptions options, Path folder, Report report) throws Exception {
         checkOpenFiles(options.streams());
@@ -59,7 +59,10 @@ final class StreamBenchmark {
         }
     }
 
-    /** The server inherits this process's limit. A virtual machine raises the soft one to the hard one when it starts. */
+    /**
+     * Checks this process's limit, which the server inherits. The JVM raises the soft limit to the hard limit at
+     * start-up.
+     */
     private static void checkOpenFiles(int streams) {
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system) {
             long limit = system.getMaxFileDescriptorCount();
@@ -71,7 +74,7 @@ final class StreamBenchmark {
         }
     }
 
-    /** The same load on few streams, so that the server's code is compiled and loaded before anything counts. */
+    /** Runs the same load on a few streams, so that the server's code is loaded and compiled before the measurement. */
     private void warmUp() throws Exception {
         try (SubjectStreams few = server.openStreams(subjects, subjects)) {
             awaitLive(few);
@@ -139,7 +142,9 @@ final class StreamBenchmark {
         return measured;
     }
 
-    /** Deliveries of everything published since the beginning, to so many streams. */
+    /**
+     * Returns the number of deliveries that all messages published so far should cause on the given number of streams.
+     */
     private long askedSoFar(int streams) {
         long asked = 0;
         for (int subject = 0; subject < subjects; subject++) {

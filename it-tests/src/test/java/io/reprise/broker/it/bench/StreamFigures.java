@@ -6,7 +6,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** What streams of subjects have seen together. Thread-safe. */
+/** Collects the latencies and faults of all {@link SubjectStream}s. Thread-safe. */
 final class StreamFigures {
     private static final int FIRST_ROOM = 1024;
 
@@ -34,19 +34,19 @@ final class StreamFigures {
         return live.get();
     }
 
-    /** Since the last {@link #take}. */
+    /** Returns the number of deliveries since the last {@link #take}. */
     synchronized int received() {
         return received;
     }
 
-    /** From publishing to receipt of each delivery since the last call, in nanoseconds. */
+    /** Returns and clears the publish-to-receipt latencies recorded since the last call, in nanoseconds. */
     synchronized long[] take() {
         long[] taken = Arrays.copyOf(latencies, received);
         received = 0;
         return taken;
     }
 
-    /** What no stream may do: lose or repeat something, say what wasn't asked for, end. */
+    /** Returns the faults seen: lost or duplicate messages, unexpected events and ended streams. */
     List<String> faults() {
         return List.copyOf(faults);
     }

@@ -7,7 +7,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 
-/** One thread that reads very many streams. */
+/** Reads many streams on one thread. */
 final class StreamReader implements AutoCloseable {
     private static final int BUFFER_BYTES = 64 * 1024;
 
@@ -25,7 +25,7 @@ final class StreamReader implements AutoCloseable {
         return made;
     }
 
-    /** Reads this one too from now on. From any thread. */
+    /** Adds a stream to read. May be called from any thread. */
     void add(SocketChannel channel, SubjectStream stream) throws IOException {
         channel.configureBlocking(false);
         channel.register(selector, SelectionKey.OP_READ, stream);
@@ -38,7 +38,7 @@ final class StreamReader implements AutoCloseable {
                 selector.select(this::read);
             }
         } catch (ClosedSelectorException over) {
-            // As close() wants it.
+            // close() ends the loop this way.
         } catch (IOException broken) {
             selector.keys().forEach(key -> ((SubjectStream) key.attachment()).ended(broken.toString()));
         }
@@ -58,7 +58,7 @@ final class StreamReader implements AutoCloseable {
         }
     }
 
-    /** Returns when the thread is gone; the channels stay as they are. */
+    /** Stops the thread and waits for it. The channels stay open. */
     @Override
     public void close() throws IOException {
         selector.close();

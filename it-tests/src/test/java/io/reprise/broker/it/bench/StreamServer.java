@@ -14,11 +14,11 @@ import java.time.Duration;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
 
-/** A server with the broker alone, for so many live subscribers. One thread. */
+/** A server that runs only Reprise, configured for many live subscribers. Not thread-safe. */
 final class StreamServer implements AutoCloseable {
     private static final Duration READY_LIMIT = Duration.ofMinutes(2);
 
-    /** Those that are closed count until the server has noticed. */
+    /** Closed connections count towards the limit until the server notices that they are closed. */
     private static final int CONNECTIONS_TO_SPARE = 1_000;
 
     private static final ApplicationUser USER =
@@ -63,7 +63,7 @@ final class StreamServer implements AutoCloseable {
         return SubjectStreams.open(server.httpUri(), USER.name(), USER.password(), streams, subjects);
     }
 
-    /** What lives of the server's heap. */
+    /** Returns the server's heap usage after garbage collection. */
     long usedBytes() {
         for (int i = 0; i < 2; i++) {
             server.management().call(Operations.createOperation("gc", machine("memory")));

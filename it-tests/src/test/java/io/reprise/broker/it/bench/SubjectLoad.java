@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Publishes to all subjects in turn, at a steady pace. A subject belongs to one thread, which counts its messages ({@link SubjectStream#content}).
- * Runs one at a time.
+ * Publishes to all subjects in turn, at a steady rate. Each subject belongs to one thread, which numbers its messages
+ * ({@link SubjectStream#content}). Runs must not overlap.
  */
 final class SubjectLoad {
     private static final int PUBLISHERS = 4;
@@ -21,13 +21,13 @@ final class SubjectLoad {
         this.published = new AtomicLongArray(subjects);
     }
 
-    /** How messages are published. */
+    /** The quality of service of published messages. */
     enum Quality {
         GUARANTEED,
         STANDARD
     }
 
-    /** So many a second, of all subjects together; returns when that time is over and all is published. */
+    /** Publishes at the given total rate for the given duration, and returns when the last publish has completed. */
     void run(Quality quality, double perSecond, Duration length) throws Exception {
         int threads = Math.min(PUBLISHERS, published.length());
         long intervalNanos = (long) (threads * 1e9 / perSecond);
@@ -36,7 +36,7 @@ final class SubjectLoad {
                 .run(Thread::new, () -> new Publisher(next.getAndIncrement(), threads, quality, intervalNanos));
     }
 
-    /** Messages published to a subject so far. */
+    /** Returns the number of messages published to a subject so far. */
     long published(int subject) {
         return published.get(subject);
     }
@@ -58,7 +58,7 @@ final class SubjectLoad {
             this.due = System.nanoTime() + intervalNanos * first / step;
         }
 
-        /** So that every subject has its turn, also of short runs. */
+        /** Resumes after the previous run's last subject, so that short runs also reach every subject. */
         private int whereTheLastRunEnded() {
             for (int own = first; own < published.length(); own += step) {
                 if (published.get(own) < published.get(first)) {

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * One stream of server-sent events on one subject (docs/live-http.md). It checks that nothing is missing and nothing comes twice: by the subject's
- * {@code seq}, which a guaranteed message raises by one and a standard one leaves, and by the publisher's own number of each message. One thread
- * at a time.
+ * One stream of server-sent events on one subject (see docs/live-http.md). It detects lost and duplicate messages by
+ * two numbers: the subject's {@code seq}, which only guaranteed messages increase, and the publisher's own message
+ * number. Not thread-safe.
  */
 final class SubjectStream {
     private static final String EVENT = "event: ";
@@ -26,21 +26,21 @@ final class SubjectStream {
         this.figures = figures;
     }
 
-    /** What a publisher sends as content: which message of its subject this is, and when it was published. */
+    /** Returns a message's content: its number within the subject, and its publish time. */
     static String content(long number, long nanos) {
         return number + " " + nanos;
     }
 
     /**
-     * Takes what has come.
+     * Processes bytes read from the socket.
      *
-     * @throws IOException if this is no stream, or none any more
+     * @throws IOException if the response is not a stream, or the stream has ended
      */
     void accept(ByteBuffer bytes) throws IOException {
         lines.accept(bytes, this::line);
     }
 
-    /** Nothing comes any more. */
+    /** Records the end of the stream as a fault. */
     void ended(String why) {
         figures.fault(name + " ended: " + why);
     }
@@ -95,7 +95,7 @@ final class SubjectStream {
         return data.substring(from + key.length());
     }
 
-    /** The number that a text begins with. */
+    /** Parses the number at the start of the text. */
     private static long number(String text) {
         int end = 0;
         while (end < text.length() && Character.isDigit(text.charAt(end))) {

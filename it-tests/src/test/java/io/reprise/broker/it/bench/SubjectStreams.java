@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/** Very many live subscribers by server-sent events, in turn on so many subjects, read by few threads. Opened and closed by one thread. */
+/**
+ * Many live subscribers that use server-sent events. They are spread evenly over the subjects and read by a few
+ * threads. One thread opens and closes them.
+ */
 final class SubjectStreams implements AutoCloseable {
     private static final int READERS = 2;
 
@@ -24,7 +27,7 @@ final class SubjectStreams implements AutoCloseable {
         return "/bench/streams/" + number;
     }
 
-    /** Asks for all streams; they are live some time later. */
+    /** Requests all streams. They become live asynchronously. */
     static SubjectStreams open(URI server, String user, String password, int streams, int subjects) throws IOException {
         SubjectStreams made = new SubjectStreams();
         boolean done = false;

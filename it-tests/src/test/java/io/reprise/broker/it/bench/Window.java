@@ -2,12 +2,7 @@ package io.reprise.broker.it.bench;
 
 import java.time.Duration;
 
-/**
- * The time that counts, by {@link System#nanoTime}.
- *
- * @param fromNanos its begin
- * @param toNanos its end
- */
+/** The measured period, in terms of {@link System#nanoTime}. */
 record Window(long fromNanos, long toNanos) {
 
     static Window after(Duration warmUp, Duration length) {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.awaitility.Awaitility;
 
-/** The ways to load one broker. One thread. */
+/** The workloads that can be run against one broker. Not thread-safe. */
 final class Workloads {
     private static final String LOGGED_TOPIC = "bench/logged";
     private static final int UNTRIMMED_LOG_MB = 20_000;

@@ -11,9 +11,11 @@ import java.time.ZoneId;
 import java.util.Random;
 
 /**
- * How long the long runs are, by system properties that the profile {@code campaign} sets; without them the short forms
- * for every build. Results go to the console and, a row of a table each, into {@code target/campaign/results.md}, which
- * {@code docs/campaigns.md} holds the last of.
+ * The sizes of long-running tests. The {@code campaign} profile sets them through system properties, and the defaults
+ * give the short forms that every build runs.
+ *
+ * <p>Results are printed, and appended as table rows to {@code target/campaign/results.md}. The latest results are in
+ * docs/campaigns.md.
  */
 public final class Campaign {
 
@@ -21,52 +23,52 @@ public final class Campaign {
 
     private Campaign() {}
 
-    /** Rounds of kills. */
+    /** Returns the number of kill rounds. */
     public static int rounds() {
         return Integer.getInteger("campaign.rounds", 3);
     }
 
-    /** Messages acknowledged before a kill, at most. */
+    /** Returns the maximum number of messages that are acknowledged before a kill. */
     public static int messagesPerRound() {
         return Integer.getInteger("campaign.messages", 1_000);
     }
 
-    /** Messages of a backlog. */
+    /** Returns the number of messages in a backlog. */
     public static int backlog() {
         return Integer.getInteger("campaign.backlog", 50_000);
     }
 
-    /** Messages of the replay log. */
+    /** Returns the number of messages in the replay log. */
     public static int logged() {
         return Integer.getInteger("campaign.logged", 50_000);
     }
 
-    /** Messages published while replays start and are cancelled. */
+    /** Returns the number of messages published while replays start and are cancelled. */
     public static int seamMessages() {
         return Integer.getInteger("campaign.seam", 8_000);
     }
 
-    /** Messages published on each of eight subjects while subscribers come and go. */
+    /** Returns the number of messages published on each of eight subjects while subscribers join and leave. */
     public static int subjectMessages() {
         return Integer.getInteger("campaign.subjectMessages", 400);
     }
 
-    /** How many replays start meanwhile, at least. */
+    /** Returns the minimum number of replays that start while {@link #seamMessages} are published. */
     public static int seamStarts() {
         return Integer.getInteger("campaign.seamStarts", 12);
     }
 
-    /** Live subscribers that each read 9 MB beside a stalled one. */
+    /** Returns the number of live subscribers that each read 9 MB beside a stalled one. */
     public static int readers() {
         return Integer.getInteger("campaign.readers", 5);
     }
 
-    /** Queues of a long list. */
+    /** Returns the number of queues in a long listing. */
     public static int queues() {
         return Integer.getInteger("campaign.queues", 300);
     }
 
-    /** Requests that nobody expects. */
+    /** Returns the number of randomly mutated requests. */
     public static int mutations() {
         return Integer.getInteger("campaign.mutations", 3_000);
     }
@@ -81,17 +83,17 @@ public final class Campaign {
         return Seeds.seed();
     }
 
-    /** A number of messages up to the limit, small ones as probable as large ones. */
+    /** Returns a random, log-uniformly distributed number of messages, up to {@link #messagesPerRound}. */
     public static int target(Random random) {
         return (int) Math.exp(random.nextDouble() * Math.log(messagesPerRound()));
     }
 
-    /** Says what happens, for who watches a long run. */
+    /** Prints a progress line with the time of day. */
     public static void say(String line) {
         System.out.println("campaign: " + LocalTime.now(ZoneId.systemDefault()).withNano(0) + " " + line);
     }
 
-    /** One more row of the table of results. */
+    /** Prints a row of the results table, and appends it to the results file. */
     public static void result(String what, int rounds, String seed, String outcome) {
         String row = "| " + what + " | " + rounds + " | " + seed + " | " + outcome + " |";
         say(row);

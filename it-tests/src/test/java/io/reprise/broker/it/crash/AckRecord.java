@@ -15,13 +15,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What one publisher knows of its messages, a line each, written before the next one is sent. A line is with the operating
- * system when its call returns, so that no kill of this process loses it.
+ * Records the outcome of each of one publisher's messages as a line, before the next message is sent. The line has
+ * reached the operating system when the call returns, so it survives a kill of this process.
  */
 final class AckRecord implements AutoCloseable {
 
     private static final String SUFFIX = ".acks";
-    /** {@code a 0000001} and the line's end. */
+    /** The length of {@code a 0000001} and the newline. */
     private static final int LINE_BYTES = 10;
 
     private final FileChannel file;
@@ -35,17 +35,17 @@ final class AckRecord implements AutoCloseable {
                 path(publisher), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.APPEND));
     }
 
-    /** The broker has said that they are stored. */
+    /** Records that the broker confirmed the messages as stored. */
     void acknowledged(int first, int last) throws IOException {
         write('a', first, last);
     }
 
-    /** The broker has failed to say whether they are stored. */
+    /** Records that the outcome of the messages is unknown. */
     void unknown(int first, int last) throws IOException {
         write('u', first, last);
     }
 
-    /** The transaction manager has said that they are not stored. */
+    /** Records that the transaction manager rolled the messages back. */
     void rolledBack(int first, int last) throws IOException {
         write('r', first, last);
     }
@@ -66,7 +66,7 @@ final class AckRecord implements AutoCloseable {
         file.close();
     }
 
-    /** How many lines a publisher has written until now. */
+    /** Returns the number of lines that a publisher has written so far. */
     static long lines(String publisher) {
         try {
             return Files.exists(path(publisher)) ? Files.size(path(publisher)) / LINE_BYTES : 0;
@@ -83,10 +83,10 @@ final class AckRecord implements AutoCloseable {
                 .count();
     }
 
-    /** What is known of a publisher's messages. */
+    /** The numbers of a publisher's messages, by outcome. */
     record Known(Set<Integer> acknowledged, Set<Integer> unknown, Set<Integer> rolledBack) {
 
-        /** The highest number that was sent for certain; 0 for none. */
+        /** Returns the highest recorded number, or 0 if there is none. */
         int last() {
             return Stream.of(acknowledged, unknown, rolledBack)
                     .flatMap(Set::stream)
@@ -94,7 +94,7 @@ final class AckRecord implements AutoCloseable {
         }
     }
 
-    /** Reads a record; a line that a kill has cut is none. */
+    /** Reads a publisher's record, and ignores a line that a kill truncated. */
     static Known read(String publisher) throws IOException {
         Known known = new Known(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
         List<String> lines = Files.exists(path(publisher)) ? Files.readAllLines(path(publisher)) : List.of();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A large backlog in a heap of 512 MB; each broker is killed with its backlog, and the next one recovers it. */
+/** Tests a large backlog in a heap of 512 MB. One broker is killed with the backlog, and the next one recovers it. */
 @Tag("system")
 @Tag("bench")
 class BacklogIT {

@@ -23,8 +23,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A broker in a virtual machine of its own, with a heap of its own: {@code fill} publishes numbered messages of 1 KiB and stays
- * until it is killed, {@code drainInOrder} and {@code drainTransacted} receive them and end. Prints what the test reads.
+ * Runs a broker in a separate JVM with its own heap, and prints results for the test. {@code fill} publishes numbered
+ * messages of 1 KiB and waits to be killed. {@code drainInOrder} and {@code drainTransacted} receive them and exit.
  */
 final class BacklogProcess {
 
@@ -91,7 +91,7 @@ final class BacklogProcess {
         }
         requireDepth(count);
         say(FILLED);
-        // Until it is killed; its parent's end is the end of its input.
+        // Wait to be killed. Standard input ends if the parent process exits first.
         while (System.in.read() >= 0) {}
     }
 

@@ -67,7 +67,7 @@ record ClusterFault(Kind kind, Target target) {
     /**
      * Injects the fault, keeps it until the rest of the cluster serves again, and repairs it.
      *
-     * @param least the shortest time for which a freeze or cut-off lasts
+     * @param minDuration the shortest time for which a freeze or cut-off lasts
      * @return the longest pause on the nodes that the fault did not hit, including during the repair
      */
     Duration run(ClusterStack stack, ClusterLoad load, Duration least) throws IOException {

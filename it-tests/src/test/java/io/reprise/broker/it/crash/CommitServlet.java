@@ -10,7 +10,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 
-/** Sends one message in a transaction with the given timeout in seconds, and answers how that ended. */
+/** Sends one message in a transaction with the given timeout in seconds, and responds with the outcome. */
 @WebServlet("/commit")
 public class CommitServlet extends HttpServlet {
     static final String QUEUE = "sent";

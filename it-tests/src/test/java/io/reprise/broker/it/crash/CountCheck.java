@@ -12,19 +12,22 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Compares every JMSXDeliveryCount with how often a bean had the message before: they are equal [spec 4.3]. Only of what had just
- * begun in a process that was ended, the last thing its thread did, the count may be missed, once. What was marked ahead of its bean's
- * call, and on its way to the bean when the process ended, may be counted though no bean had it, one for each session at each end:
- * see docs/campaigns.md.
+ * Checks that each {@code JMSXDeliveryCount} equals the number of times that beans have received the message. A kill
+ * allows two exceptions (see docs/campaigns.md):
+ * <ul>
+ *   <li>The last delivery on each thread of the killed process may go uncounted if it had only just begun.
+ *   <li>A delivery that was marked before the call to its bean may be counted although no bean received it. This can
+ *       happen once per session and kill.
+ * </ul>
  */
 final class CountCheck {
 
-    /** Instead of the time, for a process that has halted by itself: that was when the last bean got something. */
+    /** The end time of a process that halted itself. The time of its last delivery is used instead. */
     static final long BY_ITSELF = -1;
 
     private static final long MARK_LIMIT_MILLIS = 50;
 
-    /** A presentation, with what is known of its process's end. */
+    /** A presentation, and the end time of its process if that was killed. */
     private record Step(Presentation presentation, long pid, boolean lastOfItsThread, OptionalLong endMillis) {
 
         boolean wasCut() {
@@ -47,15 +50,15 @@ final class CountCheck {
     private long firstPid;
 
     /**
-     * @param ends the processes that were ended, and when, milliseconds of the epoch
-     * @param sessions of all beans in one process
+     * @param endTimes the end time of each killed process, in epoch milliseconds, by process id
+     * @param sessions the number of sessions of all beans in one process
      */
     CountCheck(Map<Long, Long> ends, int sessions) {
         this.ends = ends;
         this.sessions = sessions;
     }
 
-    /** Looks at all that was ever presented. */
+    /** Checks all recorded presentations. */
     CountCheck run() throws IOException {
         Map<String, List<Step>> messages = new HashMap<>();
         List<Presentation.ThreadLines> threads = Presentation.read();
@@ -131,7 +134,6 @@ final class CountCheck {
         }
     }
 
-    /** For people. */
     String summary() {
         return presentations + " presented, " + repeated + " of them again, each counted but " + missed
                 + " that had begun at most " + oldestMissedMillis + " ms before, and " + unseen

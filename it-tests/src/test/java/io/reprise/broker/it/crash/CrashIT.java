@@ -11,11 +11,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Kills under load: 8 publishers, 15 and 5 sessions whose beans write to an XA datasource and send on. */
+/**
+ * Kills the server or the database under load. The load has 8 publishers, and two beans with 15 and 5 sessions that
+ * write to an XA datasource and forward messages.
+ */
 @Tag("system")
 class CrashIT {
 
-    /** So many messages must be acknowledged after the database is back before it is killed again. */
+    /** The number of messages that must be acknowledged after the database restarts, before it is killed again. */
     private static final int PROOF_OF_LIFE = 20;
 
     private static CrashStack stack;
@@ -51,7 +54,7 @@ class CrashIT {
 
             load.awaitCut();
             stack.startServerAgain();
-            // In every second round the load goes on upon what the kill has left.
+            // In about half of the rounds, the next load starts while recovery from the kill is still running.
             if (random.nextBoolean() || round == Campaign.rounds()) {
                 stack.awaitSettled();
                 ledger = checked(publishers);

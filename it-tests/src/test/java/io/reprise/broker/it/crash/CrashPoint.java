@@ -16,21 +16,23 @@ import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 
 /**
- * A resource that halts the virtual machine in one of its methods, once: it takes part in a two-phase commit as any other,
- * remembers durably what it has prepared, and is recovered. Where it stands among the others, the transaction manager
- * decides by its type.
+ * An XA resource that halts the JVM once during a two-phase commit. Like any other resource, it stores its prepared
+ * branches durably and takes part in recovery. The transaction manager orders it among the other resources by its type.
  */
 class CrashPoint implements XAResource {
 
-    /** Where a transaction of three resources is cut, and what must become of it. */
+    /** The point at which a transaction with three resources is interrupted. */
     enum Moment {
-        /** All the others are prepared; the transaction manager has not decided: nothing may come of it. */
+        /**
+         * All other resources are prepared, and the transaction manager has not decided. The transaction must roll
+         * back.
+         */
         LAST_PREPARE,
-        /** It is decided and nobody knows yet: all of it must come. */
+        /** The decision to commit is logged, and no resource has committed. The transaction must commit. */
         FIRST_COMMIT,
-        /** The broker's branch is committed, the database's is not. */
+        /** The broker's branch is committed, and the database's is not. */
         MIDDLE_COMMIT,
-        /** All the others are committed; the decision isn't forgotten yet. */
+        /** All other resources are committed, and the decision is still in the transaction log. */
         LAST_COMMIT
     }
 
@@ -50,7 +52,7 @@ class CrashPoint implements XAResource {
         };
     }
 
-    /** One that recovers branches and never halts: nothing is armed then. */
+    /** Returns an instance for recovery. It never halts, because no crash is armed during recovery. */
     static CrashPoint forRecovery() {
         return new CrashPoint(Moment.MIDDLE_COMMIT);
     }

@@ -8,7 +8,7 @@ import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import javax.transaction.xa.XAResource;
 
-/** Shows the crashing resource to the transaction manager's recovery. */
+/** Registers {@link CrashPoint} with the transaction manager's recovery. */
 @Singleton
 @Startup
 public class CrashPointRecovery {

@@ -28,13 +28,14 @@ import java.util.Map;
 import org.awaitility.Awaitility;
 
 /**
- * Databases, server, broker and the load application, to be killed and started again. The application's rows are in a database
- * server of its own: MariaDB's driver answers a commit that its server's death cuts with an XAException without a code, which
- * the transaction manager takes for a heuristic outcome and never tries again. Used by one thread.
+ * The databases, server, broker and load application that crash tests kill and restart. Not thread-safe.
+ *
+ * <p>The application's rows are in a separate database server. If MariaDB dies during a commit, its driver throws an
+ * XAException without an error code. The transaction manager treats that as a heuristic outcome and never retries.
  */
 final class CrashStack implements AutoCloseable {
 
-    /** What anything may take on a busy machine: who waits so long has failed. */
+    /** A timeout that is generous enough for any step on a busy machine. */
     static final Duration LONG = Duration.ofMinutes(5);
 
     private static final Path FOLDER = Path.of("target", "it", "crash").toAbsolutePath();
@@ -53,7 +54,7 @@ final class CrashStack implements AutoCloseable {
         this.server = server;
     }
 
-    /** All of it on new data. */
+    /** Starts all components on new data. */
     static CrashStack start() throws IOException, SQLException {
         FileTree.delete(FOLDER);
         Files.createDirectories(FOLDER.resolve("load"));
@@ -90,7 +91,8 @@ final class CrashStack implements AutoCloseable {
                 .withJavaOptions(JavaProcess.serverOptions())
                 .withMdbPool(20)
                 .withRecoveryEvery(1)
-                // A branch without a decision is undone only when it was seen for so long; 20 s by default.
+                // Recovery rolls back a branch without a decision only after it has seen the branch for this long. The
+                // default is 20 s.
                 .withProperty("JTAEnvironmentBean.orphanSafetyInterval", "2000")
                 .withProperty(LoadFolder.PROPERTY, LoadFolder.path().toString())
                 .withUser(ADMIN);
@@ -106,12 +108,11 @@ final class CrashStack implements AutoCloseable {
                 database.password());
     }
 
-    /** The broker's. */
+    /** Returns the broker's database. */
     EmbeddedMariaDb database() {
         return database;
     }
 
-    /** The one that holds the application's rows. */
     EmbeddedMariaDb applicationDatabase() {
         return applicationDatabase;
     }
@@ -120,20 +121,20 @@ final class CrashStack implements AutoCloseable {
         return server;
     }
 
-    /** Kills it without a word, and knows when. */
+    /** Kills the server, and records the time. */
     void killServer() {
         ends.put(server.pid(), System.currentTimeMillis());
         server.kill();
     }
 
-    /** Returns when it has halted by itself. */
+    /** Waits until the server has halted itself. */
     void awaitServerEnd(String why) {
         long pid = server.pid();
         Awaitility.await(why).atMost(LONG).until(() -> !server.isRunning());
         ends.put(pid, CountCheck.BY_ITSELF);
     }
 
-    /** Every count is what beans saw. */
+    /** Checks every delivery count against the deliveries that the beans recorded. */
     CountCheck checkCounts() throws IOException {
         return new CountCheck(ends, Work.SESSIONS + Next.SESSIONS).run();
     }
@@ -142,7 +143,7 @@ final class CrashStack implements AutoCloseable {
         return new RepriseClient(server.httpUri(), ADMIN.name(), ADMIN.password());
     }
 
-    /** After a kill or a halt: boots it and returns when broker and beans are there again. */
+    /** Starts the server after a kill or halt, and waits until the broker and the beans are ready. */
     void startServerAgain() {
         server.start();
         client().awaitReady(LONG);
@@ -154,7 +155,7 @@ final class CrashStack implements AutoCloseable {
         client().awaitConsumers(Next.QUEUE, 1, LONG);
     }
 
-    /** Returns when every message is dealt with, and nobody is in doubt about anything. */
+    /** Waits until every message is processed and no transaction is in doubt. */
     void awaitSettled() {
         boolean settled = false;
         try {
@@ -171,7 +172,7 @@ final class CrashStack implements AutoCloseable {
     private void awaitNothingLeft() {
         client().awaitDrained(Work.QUEUE, LONG);
         client().awaitDrained(Next.QUEUE, LONG);
-        // Not drained at last: a message in doubt may come back and be sent on.
+        // Empty queues are not enough: an in-doubt message may still be redelivered and forwarded.
         Awaitility.await("nothing to be in doubt")
                 .atMost(LONG)
                 .pollInterval(Duration.ofMillis(100))
@@ -183,7 +184,7 @@ final class CrashStack implements AutoCloseable {
         assertSettled(client(), applicationDatabase, DECISIONS.left());
     }
 
-    /** The queues are empty, and no resource or transaction manager has an unfinished transaction. */
+    /** Asserts that the queues are empty, and that no resource or transaction manager has an unfinished transaction. */
     static void assertSettled(RepriseClient client, EmbeddedMariaDb applicationDatabase, List<Path> decisions)
             throws IOException, SQLException {
         for (String queue : List.of(Work.QUEUE, Next.QUEUE)) {
@@ -203,7 +204,7 @@ final class CrashStack implements AutoCloseable {
         assertThat(decisions).as("decisions of the transaction manager").isEmpty();
     }
 
-    /** Rows of an SQL query's answer. */
+    /** Returns the number of rows that a query returns. */
     private static long count(EmbeddedMariaDb applicationDatabase, String sql) throws SQLException {
         try (Connection connection = applicationDatabase.connect();
                 Statement statement = connection.createStatement();

@@ -16,17 +16,19 @@ import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
 
 /**
- * What the transaction manager has decided and not yet carried out everywhere: a file each in its object store. A file without a
- * byte is no decision: Narayana makes the file, then writes it, so a process that ends between the two leaves an empty one. The
- * next one takes it for not there (JBTM-821), undoes the branches, says nothing, and never removes it.
+ * The commit decisions that the transaction manager has logged and not yet completed. Each is a file in its object
+ * store.
  *
- * @param store the folder of the server's {@code tx-object-store}
+ * <p>An empty file is not a decision. Narayana creates the file and then writes it, so a crash in between leaves it
+ * empty. The next process ignores the file (JBTM-821), silently rolls back the branches, and never removes it.
+ *
+ * @param store the server's {@code tx-object-store} folder
  */
 public record Decisions(Path store) {
 
     private static final String TYPE = "AtomicAction";
 
-    /** Those left. */
+    /** Returns the files of the decisions that are not yet completed. */
     public List<Path> left() throws IOException {
         List<Path> found = new ArrayList<>();
         Files.walkFileTree(store, new SimpleFileVisitor<>() {
@@ -40,7 +42,7 @@ public record Decisions(Path store) {
 
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
-                // The server carries one out, and deletes it, between its folder's listing and this.
+                // The server may complete a decision and delete its file after the folder was listed.
                 if (failure instanceof NoSuchFileException) {
                     return FileVisitResult.CONTINUE;
                 }
@@ -50,7 +52,7 @@ public record Decisions(Path store) {
         return found;
     }
 
-    /** What the running server knows of them and of who takes part in each, for a test that waited in vain. */
+    /** Describes the running server's logged transactions and their participants, to diagnose a test that timed out. */
     public static String describe(ServerManagement management) {
         ModelNode address = Operations.createAddress("subsystem", "transactions", "log-store", "log-store");
         ModelNode read = Operations.createReadResourceOperation(address, true);
@@ -64,7 +66,7 @@ public record Decisions(Path store) {
     }
 
     private static boolean isOne(Path file) {
-        // One that is carried out meanwhile has length 0 too.
+        // A file that was deleted meanwhile also has length 0.
         return file.toString().contains(TYPE)
                 && Files.isRegularFile(file)
                 && file.toFile().length() > 0;

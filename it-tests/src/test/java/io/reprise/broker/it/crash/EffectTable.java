@@ -9,7 +9,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
-/** A row for each thing done; without a unique key, so that what is done twice shows. */
+/** Writes a row for each processed message. The table has no unique key, so that duplicate processing is visible. */
 @ApplicationScoped
 public class EffectTable {
 

@@ -7,7 +7,7 @@ import io.reprise.broker.it.suite.TestSchema;
 import java.io.IOException;
 import java.util.List;
 
-/** Starts a main class of this package in a virtual machine of its own, which ends when its heap doesn't do, and reads what it says. */
+/** Runs a main class of this package in a separate JVM that exits when it runs out of heap, and reads its output. */
 final class HeapProcess {
 
     private HeapProcess() {}
@@ -20,7 +20,7 @@ final class HeapProcess {
                 List.of(what, database.jdbcUrl(), database.user(), database.password(), Integer.toString(count)));
     }
 
-    /** Lets it come to its end, which must be a good one; what it said. */
+    /** Waits for the process, asserts that it succeeded, and returns its output. */
     static List<String> run(JavaProcess process) throws IOException, InterruptedException {
         try (process) {
             assertThat(process.exitStatus())
@@ -30,7 +30,7 @@ final class HeapProcess {
         }
     }
 
-    /** The number behind a name. */
+    /** Returns the number that follows a name in the output. */
     static long figure(List<String> output, String name) {
         return output.stream()
                 .filter(line -> line.startsWith(name))

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Compares what was acknowledged to publishers with what is in the table, and adds it up. */
+/** Checks the publishers' acknowledged messages against the {@link EffectTable}, and keeps totals. */
 final class Ledger {
 
     private final EmbeddedMariaDb database;
@@ -36,7 +36,7 @@ final class Ledger {
         return ledger;
     }
 
-    /** Each of the replayed messages, numbered from 1, was processed exactly once. */
+    /** Asserts that each of the replayed messages, numbered from 1, was processed exactly once. */
     void checkReplayed(int count) throws SQLException {
         Map<Integer, Integer> times = rows(Replayed.TOPIC, Replayed.STEP);
         assertThat(IntStream.rangeClosed(1, count).filter(number -> times.getOrDefault(number, 0) != 1))
@@ -44,7 +44,7 @@ final class Ledger {
                 .isEmpty();
     }
 
-    /** The one-phase bean sent every third message on exactly once. */
+    /** Asserts that the one-phase bean forwarded every third message exactly once. */
     void checkRelayed(String publisher) throws SQLException {
         checkSentOn(publisher, rows(publisher, Work.STEP).keySet(), Relayed.STEP);
     }
@@ -54,11 +54,11 @@ final class Ledger {
     }
 
     /**
-     * Every acknowledged message was done, none twice, none that nobody sent; what was sent in one transaction is there as
-     * a whole or not at all; every third was sent on once.
+     * Asserts that every acknowledged message was processed once, that no unsent message was processed, that
+     * transactions were atomic, and that every third message was forwarded once.
      *
-     * @param batch messages the publisher sent in one transaction
-     * @param step how far one message's number is from the next one's
+     * @param batch the number of messages that the publisher sent in one transaction
+     * @param step the difference between consecutive message numbers
      */
     void check(String publisher, int batch, int step) throws IOException, SQLException {
         AckRecord.Known known = AckRecord.read(publisher);
@@ -77,7 +77,7 @@ final class Ledger {
         Set<Integer> invented = new TreeSet<>(work.keySet());
         invented.removeAll(known.acknowledged());
         invented.removeAll(known.unknown());
-        // At a kill one call was under way: nobody knows its outcome.
+        // One call may have been in progress at the kill, so its outcome is unknown.
         invented.removeIf(number -> number > known.last() && number <= known.last() + batch * step);
         assertThat(invented).as("messages of %s that nobody sent", publisher).isEmpty();
 
@@ -90,8 +90,8 @@ final class Ledger {
     }
 
     /**
-     * Once and not twice; only where the database was the last resource, which has no prepared state, a kill between its
-     * commit and the transaction manager's decision repeats the message.
+     * Asserts that no message was processed twice, unless the database was the last resource. A last resource has no
+     * prepared state, so a kill between its commit and the transaction manager's decision repeats the message.
      */
     private void checkRepeated(String publisher, Map<Integer, Integer> work) {
         Set<Integer> twice = work.entrySet().stream()
@@ -128,7 +128,6 @@ final class Ledger {
                 .isEmpty();
     }
 
-    /** For people. */
     String summary() {
         return acknowledged + " acknowledged, " + unknown + " of unknown outcome, " + done + " done, none missing, "
                 + repeated + (lastResources ? " repeated by a last resource" : " repeated");

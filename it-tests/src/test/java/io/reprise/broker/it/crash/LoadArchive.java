@@ -6,10 +6,10 @@ import org.jboss.shrinkwrap.api.asset.EmptyAsset;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
-/** Packs the application under load as {@code load.war}. */
+/** Builds the load application, {@code load.war}. */
 final class LoadArchive {
 
-    /** At a boot it waits for the broker's deployment (WILDFLY.md 18). */
+    /** Makes the application wait for the broker's deployment at boot (WILDFLY.md 18). */
     private static final String AFTER_THE_BROKER = """
             <jboss xmlns="urn:jboss:1.0">
                 <jboss-deployment-dependencies xmlns="urn:jboss:deployment-dependencies:1.0">

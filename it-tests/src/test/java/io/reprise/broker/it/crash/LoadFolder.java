@@ -2,10 +2,13 @@ package io.reprise.broker.it.crash;
 
 import java.nio.file.Path;
 
-/** The folder that outlives every kill: what was acknowledged, and where a transaction is to be cut. */
+/**
+ * The folder whose files survive kills. It holds the acknowledgement records and the requests to interrupt a
+ * transaction.
+ */
 final class LoadFolder {
 
-    /** The system property that names it, in the test's process and in the server's. */
+    /** The system property that names the folder, in both the test process and the server. */
     static final String PROPERTY = "crash.folder";
 
     private LoadFolder() {}
@@ -14,12 +17,12 @@ final class LoadFolder {
         return Path.of(System.getProperty(PROPERTY));
     }
 
-    /** While it is there, a message that asks for it cuts its transaction. */
+    /** While this file exists, a message that requests a crash halts the server during its transaction. */
     static Path armed() {
         return path().resolve("armed");
     }
 
-    /** Asks a node to suspend one transaction at that moment. */
+    /** Asks a node to suspend one transaction in the given phase. */
     static Path holdRequest(String node, CrashPoint.Moment moment) {
         return path().resolve("hold-" + node + "-" + moment);
     }
@@ -34,12 +37,12 @@ final class LoadFolder {
         return path().resolve("finishing");
     }
 
-    /** What beans had in their hands. */
+    /** Holds the records of the messages presented to beans. */
     static Path presented() {
         return path().resolve("presented");
     }
 
-    /** The branches that the crashing resource has prepared. */
+    /** Holds the branches that {@link CrashPoint} has prepared. */
     static Path prepared() {
         return path().resolve("prepared");
     }

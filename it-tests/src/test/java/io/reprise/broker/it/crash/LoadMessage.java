@@ -8,13 +8,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import java.util.zip.CRC32;
 
-/** A message of the load: who published it, its number there, and a body that can be told from a damaged one. */
+/** A message of the load, with its publisher and its number within that publisher. A checksum protects the body. */
 record LoadMessage(String publisher, int number, String body, boolean lastResource) {
 
     /** Above 256 KB a body is uploaded in chunks before its entry is committed (LOG.md L4). */
     private static final int LARGE_BODY = 300_000;
 
-    /** So often a message is written through the datasource that is a last resource, where those are wanted. */
+    /** If last resources are enabled, one in this many messages is written through the last-resource datasource. */
     static final int LAST_RESOURCE_EVERY = 7;
 
     private static final String PUBLISHER = "publisher";
@@ -23,7 +23,7 @@ record LoadMessage(String publisher, int number, String body, boolean lastResour
     private static final String LAST_RESOURCE = "lastResource";
     private static final String CRASH_POINT = "crashPoint";
 
-    /** The next one: most bodies are small, one of 400 is large. */
+    /** Creates a message with a random body. About one in 400 bodies is large. */
     static LoadMessage next(String publisher, int number, Random random, boolean lastResources) {
         int length = random.nextInt(400) == 0 ? LARGE_BODY : random.nextInt(2_000);
         String body = Integer.toString(random.nextInt(), 36).repeat(1 + length / 6);
@@ -55,12 +55,12 @@ record LoadMessage(String publisher, int number, String body, boolean lastResour
                 message.getBooleanProperty(LAST_RESOURCE));
     }
 
-    /** Where its transaction is to be cut; empty for most. */
+    /** Returns the phase in which the message's transaction should crash, or an empty string. */
     static String crashPoint(Message message) throws JMSException {
         return message.propertyExists(CRASH_POINT) ? message.getStringProperty(CRASH_POINT) : "";
     }
 
-    /** Every third is sent on. */
+    /** Every third message is forwarded. */
     boolean isSentOn() {
         return number % 3 == 0;
     }

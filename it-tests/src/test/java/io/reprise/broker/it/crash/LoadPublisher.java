@@ -18,7 +18,7 @@ import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 import java.util.Random;
 
-/** Publishes one by one, or so many in a transaction, and records what the broker has acknowledged. */
+/** Publishes single messages or transacted batches, and records their outcomes. */
 @ApplicationScoped
 public class LoadPublisher {
 
@@ -59,13 +59,14 @@ public class LoadPublisher {
         }
     }
 
-    /** Publishes a number of messages, one of which asks for a crash. */
+    /** Publishes a fixed number of messages, one of which requests a crash. */
     void publishFixed(String publisher, int count, int crashAt, CrashPoint.Moment moment) throws IOException {
         Random random = new Random(count);
         try (AckRecord record = AckRecord.open(publisher);
                 JMSContext context = connections.createContext()) {
             for (int number = 1; number <= count; number++) {
-                // Those that a crash may hit are sent on and written to a table: a transaction of three resources.
+                // Multiples of 3 are forwarded as well as written to the table, so their transactions have three
+                // resources.
                 TextMessage message =
                         LoadMessage.next(publisher, 3 * number, random, false).toMessage(context);
                 if (number == crashAt) {

@@ -9,8 +9,9 @@ import java.io.IOException;
 import java.util.Random;
 
 /**
- * {@code POST /load/on}, {@code POST /load/off}; {@code POST /load/publish} publishes until it is off, or nobody is there
- * any more to answer; {@code POST /load/fixed} publishes so many.
+ * Controls the load through POST requests. {@code /on} and {@code /off} set the {@link LoadSwitch}. {@code /publish}
+ * publishes until the switch is off or the server dies. {@code /fixed} and {@code /fill} publish a given number of
+ * messages.
  */
 @WebServlet({"/on", "/off", "/publish", "/fixed", "/fill"})
 public class LoadServlet extends HttpServlet {

@@ -4,7 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Whether publishers go on. */
+/** Tells the publishers when to stop. */
 @ApplicationScoped
 public class LoadSwitch {
 
@@ -22,7 +22,7 @@ public class LoadSwitch {
         return stopped.getCount() == 0;
     }
 
-    /** Waits for the end, so long at most: a publisher that was refused tries again a little later. */
+    /** Waits until the switch is off or the timeout expires. Publishers use this to pause between sends. */
     void awaitOff(long atMostMillis) throws InterruptedException {
         stopped.await(atMostMillis, TimeUnit.MILLISECONDS);
     }

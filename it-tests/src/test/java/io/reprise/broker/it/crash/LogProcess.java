@@ -23,9 +23,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A broker in a virtual machine of its own, with a heap of its own: {@code fill} publishes numbered messages without a body, which nobody
- * receives, into a replay log; {@code replay} starts replays from places all over it, then has all of it replayed and receives it. Prints
- * what the test reads.
+ * Runs a broker in a separate JVM with its own heap, and prints results for the test. {@code fill} publishes numbered,
+ * bodiless messages into a replay log, without a consumer. {@code replay} times replay starts from positions throughout
+ * the log, then replays and receives the whole log.
  */
 final class LogProcess {
 
@@ -102,7 +102,10 @@ final class LogProcess {
         requireEmpty();
     }
 
-    /** From places all over the log, by turns; each cancels the one before. */
+    /**
+     * Times replay starts from positions throughout the log, alternately by time and by id. Each start cancels the
+     * previous replay.
+     */
     private void measureStarts() {
         long[] byTime = new long[STARTS];
         long[] byId = new long[STARTS];
@@ -123,7 +126,7 @@ final class LogProcess {
         say(ID_START_MOST_MICROS, byId[STARTS - 1]);
     }
 
-    /** Starts a replay; how long that took, microseconds. */
+    /** Starts a replay, and returns the duration of the call in microseconds. */
     private long start(ReplayStart from) {
         long start = System.nanoTime();
         administration.replays().start(EndpointKind.QUEUE, QUEUE, ReplayRequest.from(from));

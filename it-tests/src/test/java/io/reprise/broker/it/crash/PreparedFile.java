@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.transaction.xa.Xid;
 
-/** A branch that the crashing resource has prepared: an empty file whose name is the branch's. */
+/** A branch that {@link CrashPoint} has prepared, stored as an empty file whose name encodes the XID. */
 record PreparedFile(int formatId, byte[] globalId, byte[] branchQualifier) implements Xid {
 
     static void write(Xid xid) throws IOException {

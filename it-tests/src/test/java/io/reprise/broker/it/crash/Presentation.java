@@ -15,18 +15,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A message in a bean's hands: written into a file of its thread before the bean does anything else. A line is with the operating
- * system when its call returns, so that no kill of this process loses it.
+ * A delivery to a bean. The bean writes it to a per-thread file before it does anything else. The line has reached the
+ * operating system when the call returns, so it survives a kill of this process.
  *
- * @param id of the message
- * @param count its JMSXDeliveryCount
- * @param millis when, milliseconds of the epoch
+ * @param id the message id
+ * @param count the {@code JMSXDeliveryCount}
+ * @param millis the time of the delivery, in epoch milliseconds
  */
 record Presentation(String id, int count, long millis) {
 
     private static final ThreadLocal<FileChannel> FILE = ThreadLocal.withInitial(Presentation::open);
 
-    /** What one thread of one process wrote, in order. */
+    /** The deliveries that one thread of one process recorded, in order. */
     record ThreadLines(long pid, List<Presentation> lines) {}
 
     static void note(Message message) throws JMSException {
@@ -56,7 +56,7 @@ record Presentation(String id, int count, long millis) {
         }
     }
 
-    /** All that was written. */
+    /** Reads the records of all threads of all processes. */
     static List<ThreadLines> read() throws IOException {
         List<ThreadLines> all = new ArrayList<>();
         try (Stream<Path> files = Files.list(LoadFolder.presented())) {
@@ -69,7 +69,7 @@ record Presentation(String id, int count, long millis) {
         return all;
     }
 
-    /** A line that a kill has cut is none. */
+    /** Parses the lines, and ignores one that a kill truncated. */
     private static List<Presentation> lines(String text) {
         return text.substring(0, text.lastIndexOf('\n') + 1)
                 .lines()

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 
-/** Eight publishers in the server, six that send one by one and two that send ten in a transaction. */
+/** Controls eight publishers in the server. Six send single messages, and two send ten per transaction. */
 final class Publishers {
 
     private static final int COUNT = 8;
@@ -35,10 +35,10 @@ final class Publishers {
     }
 
     /**
-     * Starts them.
+     * Starts the publishers.
      *
-     * @param label begins their names; used once
-     * @param lastResources whether some of their messages are to be written through the datasource that is a last resource
+     * @param label the prefix of their names, which must not be reused
+     * @param lastResources whether some of their messages are written through the last-resource datasource
      */
     static Publishers start(URI server, String label, Random random, boolean lastResources) {
         Publishers publishers = new Publishers(server, label);
@@ -50,7 +50,9 @@ final class Publishers {
         return publishers;
     }
 
-    /** Publishes a fixed number of messages, one of which cuts its transaction: the answer may fail to come. */
+    /**
+     * Publishes a fixed number of messages, one of which crashes the server. The response may therefore never arrive.
+     */
     static CompletableFuture<HttpResponse<String>> publishFixed(
             URI server, String publisher, int count, int crashAt, CrashPoint.Moment moment) {
         return new Publishers(server, publisher)
@@ -72,12 +74,12 @@ final class Publishers {
         return names;
     }
 
-    /** How many messages a publisher of that name sends in one transaction. */
+    /** Returns how many messages the named publisher sends in one transaction. */
     static int batch(String name) {
         return name.endsWith("-6") || name.endsWith("-7") ? BATCH : 1;
     }
 
-    /** Messages acknowledged until now. */
+    /** Returns the number of messages acknowledged so far. */
     long acknowledged() {
         long all = 0;
         for (String name : names()) {
@@ -94,14 +96,14 @@ final class Publishers {
         await(count + " messages of " + label + " acknowledged", () -> acknowledged() >= count);
     }
 
-    /** Lets them come to their end, and waits for it. */
+    /** Stops the publishers, and waits until they have finished. */
     void stop() {
         call("off").join();
         CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new)).join();
         calls.forEach(call -> requireOk(call.join()));
     }
 
-    /** After the server's end: every call has ended, well or not. */
+    /** Waits, after a kill of the server, until every request has completed or failed. */
     void awaitCut() {
         calls.forEach(call -> call.handle((answer, failure) -> true)
                 .orTimeout(1, TimeUnit.MINUTES)

@@ -9,7 +9,10 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/** Receives a copy of each message and sends a third of them on. The broker is its only resource, so it commits in one phase. */
+/**
+ * Receives a copy of each message and forwards a third of them. The broker is its only resource, so it commits in one
+ * phase.
+ */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),

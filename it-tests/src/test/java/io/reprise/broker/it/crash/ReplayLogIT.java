@@ -8,7 +8,10 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A large replay log in a heap of 256 MB: filled by one broker, replayed by the next, every message once and in order. */
+/**
+ * Tests a large replay log in a heap of 256 MB. One broker fills it, and the next replays every message once and in
+ * order.
+ */
 @Tag("system")
 @Tag("bench")
 class ReplayLogIT {

@@ -15,7 +15,7 @@ import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 import java.nio.file.Files;
 
-/** Writes a row for each message and sends a third of them on, each in the message's transaction. */
+/** Writes a row for each message and forwards a third of them, in the delivery's transaction. */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),

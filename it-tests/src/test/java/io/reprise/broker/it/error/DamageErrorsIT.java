@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What callers are told of damage in the database: what is damaged, and nothing else suffers (LOG.md L11, spec 5.1). */
+/** Tests that errors name the damaged data in the database, and that other data is unaffected (LOG.md L11). */
 @Tag("system")
 class DamageErrorsIT {
     private static final String CONFIG = "SEMP/v2/config/msgVpns/default/";
@@ -27,7 +27,7 @@ class DamageErrorsIT {
     private static final String REPAIR = "SEMP/v2/action/msgVpns/default/repairLog";
     private static final String REST = "rest/v1/default/QUEUE/";
 
-    /** The entry that has a message. */
+    /** Selects the entry that contains a message id. */
     private static final String ENTRY = " WHERE vpn = 'default' AND ? BETWEEN first_msg_id AND last_msg_id";
 
     private static OwnServer own;
@@ -124,7 +124,7 @@ class DamageErrorsIT {
         return api().get(path).json().getJsonArray("data");
     }
 
-    /** What a consumer gets of a queue until there is no more for it. */
+    /** Polls a queue three times with a new consumer, and returns the concatenated responses. */
     private static String receiveAll(String queue) {
         Answer made = api().json("POST", REST + queue + "/consumers", "{}");
         assertThat(made.status()).as(made.text()).isEqualTo(201);
@@ -138,7 +138,7 @@ class DamageErrorsIT {
         return got.toString();
     }
 
-    /** Changes the last byte of a column of the entry that has a message. */
+    /** Corrupts the last byte of a column in the entry that contains a message. */
     private static void damage(String column, long msgId) throws SQLException {
         byte[] damaged = read(column, msgId);
         damaged[damaged.length - 1] ^= 1;

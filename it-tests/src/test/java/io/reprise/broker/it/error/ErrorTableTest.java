@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Every error of the catalogue is provoked over HTTP, or it is said here why requests alone can't do that. */
+/**
+ * Checks that every error in the catalogue is either provoked over HTTP, or listed here with the reason why requests
+ * alone cannot cause it.
+ */
 class ErrorTableTest {
     private static final String MESSAGING = "of transactions and consumers of Jakarta Messaging; no request has them";
     private static final String AT_START = "why a VPN does not start, told in health and log; requests get vpn-down";

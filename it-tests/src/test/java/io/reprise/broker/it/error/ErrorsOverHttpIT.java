@@ -11,7 +11,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The errors of the catalogue provoked over HTTP: status, code, text, and that nothing happened (spec 5.1). */
+/**
+ * Provokes the catalogue's errors over HTTP, and checks their status, code and text, and that the request changed
+ * nothing.
+ */
 @RunAsClient
 class ErrorsOverHttpIT extends ManagementSuite {
     static List<Provocation> provocations() {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What callers are told while the database is gone, and that the broker recovers by itself. */
+/** Tests the responses during a database outage, and that the broker recovers by itself. */
 @RunAsClient
 @Tag("system")
 class HttpOutageIT extends ManagementSuite {

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A request as it will be sent, byte by byte.
+ * A raw HTTP request, exactly as it is sent.
  *
- * @param target what stands between verb and version
- * @param headers without {@code Host} and {@code Content-Length}
+ * @param target the request target, between the method and the version
+ * @param headers the headers, without the generated {@code Host} and {@code Content-Length}
  */
 record MutatedRequest(String verb, String target, Map<String, String> headers, byte[] body) {
     private static final int SHOWN = 300;
@@ -37,12 +37,14 @@ record MutatedRequest(String verb, String target, Map<String, String> headers, b
         return new MutatedRequest(verb, target, headers, other);
     }
 
-    /** Whether its headers say of its own end or of the connection something that may be wrong. */
+    /** Returns whether the request has framing or connection headers, whose values may be wrong. */
     boolean isOddlyFramed() {
         return headers.keySet().stream().anyMatch(FRAMING::contains);
     }
 
-    /** Whether its path, as a server understands it, is not of the broker's application any more: then others answer. */
+    /**
+     * Returns whether the normalized path is outside the broker's web application, so that another handler responds.
+     */
     boolean leavesTheBroker() {
         String path = target.split("[?#]", 2)[0].replaceAll("(?i)%2e", ".");
         Deque<String> segments = new ArrayDeque<>();
@@ -70,7 +72,7 @@ record MutatedRequest(String verb, String target, Map<String, String> headers, b
         return bytes.toByteArray();
     }
 
-    /** For people; without credentials. */
+    /** Omits the credentials, and truncates long requests. */
     @Override
     public String toString() {
         Map<String, String> shown = new LinkedHashMap<>(headers);

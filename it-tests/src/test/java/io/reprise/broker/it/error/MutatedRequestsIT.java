@@ -26,19 +26,23 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Requests that nobody expects, made of the OpenAPI document's examples by chance: no 5xx but a deliberate 503, nothing of the inside in
- * an answer, no state changed by a refused one, the server healthy after all of them.
+ * Fuzzes the HTTP API with random mutations of the OpenAPI document's examples. The only 5xx status allowed is a
+ * deliberate 503. No response may expose internals, no rejected request may change state, and the server must be
+ * healthy afterwards.
  */
 @RunAsClient
 class MutatedRequestsIT extends ManagementSuite {
     private static final int BATCH = 100;
 
-    /** With so many faults there is no need to look for more. */
+    /** The test stops early at this number of faults. */
     private static final int ENOUGH = 40;
 
     private static final int OK = 200;
 
-    /** Names of classes and lines of stack traces; ACL profiles have exceptions of their own. Linear in long texts. */
+    /**
+     * Matches class names and stack trace lines, but not the topic and connect "exceptions" of ACL profiles. Runs in
+     * linear time.
+     */
     private static final Pattern INSIDE = Pattern.compile(
             "\\b\\w++(?:(?<=\\wException)(?<!TopicException|[cC]lientConnectException)|(?<=\\wError):)|at [\\w.$]+\\("
                     + "|\\b(?:org|io|com|java|jakarta)\\.[a-z]+\\.[\\w.]+[A-Z]|UT\\d{6}|RESTEASY\\d{6}|WFLY\\w+");
@@ -99,7 +103,10 @@ class MutatedRequestsIT extends ManagementSuite {
         return batch;
     }
 
-    /** Those that were refused are sent again between two exports: what the others do between them is out of the way then. */
+    /**
+     * Sends a batch, then repeats its rejected requests between two state captures. The accepted requests therefore do
+     * not affect the comparison.
+     */
     private void runBatch(List<MutatedRequest> batch) throws IOException {
         List<MutatedRequest> refused = new ArrayList<>();
         for (MutatedRequest request : batch) {
@@ -137,7 +144,7 @@ class MutatedRequestsIT extends ManagementSuite {
         return reply;
     }
 
-    /** A refusal quotes what was asked, as {@code publishTopXcException}: that is the request's own. */
+    /** Ignores matches that an error merely quotes from the request, such as {@code publishTopXcException}. */
     private static boolean tellsOfTheInside(Reply reply, MutatedRequest request) {
         String asked = new String(request.bytes(), StandardCharsets.UTF_8);
         return INSIDE.matcher(withoutActivations(reply.body()))
@@ -146,7 +153,7 @@ class MutatedRequestsIT extends ManagementSuite {
                 .anyMatch(found -> !asked.contains(found));
     }
 
-    /** They are called by a class of the application. */
+    /** Removes the bean's class name, which legitimately appears in activation names. */
     private static String withoutActivations(String text) {
         return text.replace(InboxBean.class.getName(), "");
     }

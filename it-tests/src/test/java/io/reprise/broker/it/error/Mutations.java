@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 
-/** Makes of the example of an operation a request that nobody expects, by chance. One thread. */
+/** Turns an operation's example into a malformed request by random mutations. Not thread-safe. */
 final class Mutations {
     private static final List<String> VERBS =
             List.of("GET", "PUT", "POST", "PATCH", "DELETE", "HEAD", "OPTIONS", "BREW");
@@ -243,13 +243,15 @@ final class Mutations {
     private final Random random;
     private final Map<String, String> values;
 
-    /** @param values of the parameters that only the server knows */
+    /**
+     * @param values the values of the parameters that the server assigns
+     */
     Mutations(Random random, Map<String, String> values) {
         this.random = random;
         this.values = values;
     }
 
-    /** One request, with one to three mutations. */
+    /** Returns a request with one to three mutations. */
     MutatedRequest of(ApiOperation operation) {
         Map<String, String> headers = new LinkedHashMap<>();
         String user = one(USERS);
@@ -322,7 +324,7 @@ final class Mutations {
         return random.nextBoolean() ? result : Arrays.copyOf(result, random.nextInt(result.length + 1));
     }
 
-    /** The example with one of the documented attributes, or one that there isn't, of some value. */
+    /** Returns the example body with a random value for one documented or unknown attribute. */
     private String otherAttribute(ApiOperation operation) {
         List<String> attributes = ApiDocument.attributes(operation);
         String attribute = attributes.isEmpty() || random.nextInt(8) == 0 ? "unheardOf" : one(attributes);

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * What callers are told while the database is gone, while the broker starts, and when another broker has taken over: temporary errors of the
- * catalogue, with {@code Retry-After}, in time, and nothing of what was refused has happened (spec 5.1, 5.2).
+ * Tests the responses during a database outage, during start-up, and after another broker has taken over. Callers must
+ * get the catalogue's temporary errors in time and with {@code Retry-After}, and rejected requests must have no effect.
  */
 @Tag("system")
 class OutageErrorsIT {
@@ -38,7 +38,7 @@ class OutageErrorsIT {
     private static final String MONITOR = "SEMP/v2/monitor/msgVpns/default/queues/";
     private static final String REST = "rest/v1/default/";
 
-    /** What says that it is temporary, and that nothing has happened. */
+    /** The error codes which mean that the failure is temporary and that the request had no effect. */
     private static final Set<String> REFUSED = slugs(
             ErrorCode.VPN_DOWN,
             ErrorCode.VPN_STARTING,
@@ -49,7 +49,7 @@ class OutageErrorsIT {
 
     private static final String UNKNOWN = ErrorCode.OUTCOME_UNKNOWN.slug();
 
-    /** Some wait for the publish time-out before they are told. */
+    /** Runs each request on its own thread, because some wait for the publish timeout before they fail. */
     private static final Executor EACH_ITS_OWN = task -> new Thread(task, "asks").start();
 
     private static OwnServer own;
@@ -115,7 +115,7 @@ class OutageErrorsIT {
             assertThat(other.administration().vpn()).isNotNull();
             own.server().resume();
             answers = askAll(consumer);
-            // Before it stands by it may just know that it serves the VPN no more.
+            // Until it stands by, the server may report only that it no longer serves the VPN.
             await("it to stand by").atMost(OwnServer.LONG).until(() -> saysItSteppedDown(bind()));
             assertThat(api().get("health/ready").status()).isEqualTo(503);
             Map<String, Answer> again = askAgain();
@@ -124,7 +124,7 @@ class OutageErrorsIT {
         }
 
         own.awaitReady();
-        answers.remove("create VPN"); // one that nobody else owns
+        answers.remove("create VPN"); // No other broker owns a new VPN.
         assertRefused(answers, Set.of("receive", "settle"));
         assertNothingHappened(answers, "");
     }
@@ -133,7 +133,7 @@ class OutageErrorsIT {
         return own.api();
     }
 
-    /** Queues of each request, and a consumer that has one message and its queue another. */
+    /** Creates the queues that the requests use, and returns a consumer that holds one unsettled message. */
     private static String prepare() {
         api().delete("SEMP/v2/config/msgVpns/impossible");
         api().delete(VPN + "/queues/impossible");
@@ -146,12 +146,12 @@ class OutageErrorsIT {
         assertThat(made.status()).as(made.text()).isEqualTo(201);
         String consumer = REST + "QUEUE/held/consumers/" + made.json().getString("consumerId");
         assertThat(api().json("POST", consumer + "/messages", "{}").text()).contains("\"body\":\"one\"");
-        // Stored after that one was presented, so that its count is stored too.
+        // Sent after the first message was presented, so that its delivery count is stored too.
         ok(api().post(REST + "QUEUE/kept", "stays", "Content-Type", "text/plain"));
         return consumer;
     }
 
-    /** Requests that each would change something, by a name. */
+    /** Sends one state-changing request of each kind concurrently, and returns the responses by name. */
     private static Map<String, Answer> askAll(String consumer) {
         Map<String, Supplier<Answer>> asked = new LinkedHashMap<>();
         asked.put("send", () -> api().post(REST + "QUEUE/sent", "during"));
@@ -188,7 +188,7 @@ class OutageErrorsIT {
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
     }
 
-    /** The code of the catalogue; of SEMP's envelope that of its text. */
+    /** Returns the error code of a problem document, or an empty string for another response. */
     private static String code(Answer answer) {
         JsonObject json = answer.json();
         return json.getString("code", "");
@@ -239,7 +239,7 @@ class OutageErrorsIT {
         assertComesAgain();
     }
 
-    /** What was not acknowledged is owed, as a message that somebody has had. */
+    /** Asserts that the unacknowledged message is delivered again, marked as redelivered. */
     private static void assertComesAgain() {
         assertThat(depth("held")).isEqualTo(1);
         Answer made = api().json("POST", REST + "QUEUE/held/consumers", "{}");
@@ -258,7 +258,9 @@ class OutageErrorsIT {
         return api().get(MONITOR + queue).data().getInt("spooledMsgCount");
     }
 
-    /** As if the paused server's machine had gone: the database has no connection of it, and no lock. */
+    /**
+     * Simulates the loss of the paused server's machine by killing its database connections, which releases its locks.
+     */
     private static void endConnections() throws SQLException {
         try (Connection connection = own.database().connect();
                 Statement statement = connection.createStatement()) {

@@ -11,13 +11,13 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * How an error is provoked over HTTP, in a VPN of its own with a queue {@code q}.
+ * A recipe that provokes one error over HTTP, in a separate VPN with a queue {@code q}.
  *
- * @param code what the request is refused with
- * @param before sets up what the error needs
- * @param request the request that is refused
- * @param semp whether the answer is SEMP's envelope, else a problem document
- * @param text part of what the refusal says
+ * @param code the expected error
+ * @param setUp establishes the error's preconditions
+ * @param request the request that is rejected
+ * @param semp whether the response is a SEMP envelope instead of a problem document
+ * @param text a part of the expected error message
  */
 record Provocation(ErrorCode code, Runnable before, Supplier<Answer> request, boolean semp, String text) {
     static final String VPN = "SEMP/v2/config/msgVpns/errors";
@@ -28,12 +28,12 @@ record Provocation(ErrorCode code, Runnable before, Supplier<Answer> request, bo
     private static final String LARGE = "x".repeat(1_500_000);
     private static final String CONSUMERS = SEND + "QUEUE/q/consumers";
 
-    /** Of a user on a VPN. */
+    /** The limit per user and VPN. */
     private static final int MOST_CONSUMERS = 100;
 
     private static final Runnable NOTHING = () -> {};
 
-    /** All that can be provoked by requests alone. */
+    /** Returns a case for each error that requests alone can provoke. */
     static List<Provocation> all() {
         return List.of(
                 semp(
@@ -161,7 +161,7 @@ record Provocation(ErrorCode code, Runnable before, Supplier<Answer> request, bo
                 semp(ErrorCode.REPLAY_NOT_RUNNING, NOTHING, () -> action("cancelReplay", "{}"), "queue 'q'"));
     }
 
-    /** The VPN with its queue, as every provocation finds them. */
+    /** Recreates the VPN and its queue in the state that every case expects. */
     static void createVpn() {
         deleteVpn();
         ok(admin("PUT", VPN, "{}"));

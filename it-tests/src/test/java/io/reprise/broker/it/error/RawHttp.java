@@ -13,9 +13,9 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Requests as bytes over a socket: nothing between the test and the server mends them. One thread. */
+/** Sends requests as raw bytes over a socket, so that no client library corrects them. Not thread-safe. */
 final class RawHttp implements AutoCloseable {
-    /** Past that the server does not answer. */
+    /** After this time, the server is assumed not to respond at all. */
     private static final int TIMEOUT_MILLIS = 60_000;
 
     private final String host;
@@ -29,7 +29,7 @@ final class RawHttp implements AutoCloseable {
     }
 
     /**
-     * What was answered.
+     * A response.
      *
      * @param status 0 if the server closed the connection instead
      */
@@ -42,8 +42,8 @@ final class RawHttp implements AutoCloseable {
     }
 
     /**
-     * Sends one request and reads its answer. A connection serves several, unless one of them leaves open where it ends: that has one
-     * of its own, which says that no more will come.
+     * Sends one request and reads its response. Connections are reused, except for a request with framing headers. That
+     * gets its own connection, whose output is shut down to mark the request's end.
      */
     Reply send(MutatedRequest request) throws IOException {
         if (request.isOddlyFramed()) {

@@ -10,7 +10,9 @@ import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Definitions of a VPN on a real server: exported, wiped, imported; and nothing of a document with something wrong in it (spec 5.3). */
+/**
+ * Tests the export and import of a VPN's definitions on a real server, and that an invalid document changes nothing.
+ */
 @RunAsClient
 class DefinitionsIT extends ManagementSuite {
     private static final String VPN = "SEMP/v2/config/msgVpns/defined";

@@ -22,10 +22,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Spec 5.1 against a running broker: every verb, every refusal, and that nothing happened when an answer is an error. */
+/**
+ * Tests endpoint configuration against a running broker: every HTTP method, every rejection, and that a rejected
+ * request changes nothing.
+ */
 @RunAsClient
 class EndpointConfigurationIT extends ManagementSuite {
-    /** The server has a PATCH of its own for such bodies, which is switched off. */
+    /** The server has its own handling of merge-patch bodies, which the broker disables. */
     @Test
     void takesAMergePatch() {
         Api.createQueue("merged", "'maxBindCount':7");

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A client that a public generator makes of the OpenAPI document does what its users will do with it. */
+/** Tests typical tasks with a client that a public generator builds from the OpenAPI document. */
 @RunAsClient
 class GeneratedClientIT extends ManagementSuite {
     private static final String VPN = "generated";

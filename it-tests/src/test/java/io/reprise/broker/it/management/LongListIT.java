@@ -26,7 +26,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Lists of many queues: walked while queues come and go, and their first page (spec 5.1). A VPN of its own. */
+/**
+ * Tests long queue listings in a separate VPN: paging while queues are created and deleted, and the speed of the first
+ * page.
+ */
 @RunAsClient
 class LongListIT extends ManagementSuite {
     private static final String VPN = "SEMP/v2/config/msgVpns/long";
@@ -36,7 +39,7 @@ class LongListIT extends ManagementSuite {
     private static final int CHANGED = 1_000;
     private static final int UNTOUCHED = 100;
     private static final int LOOKS = 200;
-    /** What the console asks for when its list of queues opens. */
+    /** The query that the console sends when it opens its list of queues. */
     private static final String CONSOLE_QUERY =
             "?count=25&sort=name&select=queueName,spooledMsgCount,spooledBytes,oldestSpooledTime,"
                     + "rxMsgRate,txMsgRate,bindCount,redeliveredMsgs,heldMsgCount,delayedMsgCount,ingressEnabled,egressEnabled,replayState";
@@ -90,7 +93,7 @@ class LongListIT extends ManagementSuite {
         assertThat(walk(100)).containsExactlyElementsOf(untouched);
     }
 
-    /** Looked at in turns, so that what else the machine does is the same for both. */
+    /** Measures the two lists alternately, so that other load on the machine affects both equally. */
     @Test
     @Tag("bench")
     void showTheirFirstPageAsQuicklyAsAShortOne() {
@@ -136,7 +139,7 @@ class LongListIT extends ManagementSuite {
         return sorted[sorted.length / 2];
     }
 
-    /** All names of one walk through the pages, without the dead message queue. */
+    /** Pages through the list and returns all names, except that of the dead message queue. */
     private static List<String> walk(int count) {
         List<String> seen = new ArrayList<>();
         for (String next = "select=queueName&count=" + count; !next.isEmpty(); ) {

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** On a server that has MicroProfile Health its management says how the broker fares (spec 5.6). Every other suite's server has none. */
+/**
+ * Tests that a server with MicroProfile Health reports the broker's state on its management port. The other suites'
+ * servers do not have that subsystem.
+ */
 @Tag("system")
 class MicroProfileHealthIT {
     private static OwnServer own;
@@ -45,7 +48,7 @@ class MicroProfileHealthIT {
                 .isEqualTo("{\"adapter\":\"UP\",\"committer.default\":\"UP\",\"database\":\"UP\"}");
 
         own.database().kill();
-        // The committer may be the first to find out.
+        // The committer's check may fail before the database's does.
         await("readiness to name the database")
                 .atMost(OwnServer.LONG)
                 .until(() -> parts(ask("ready")).contains("\"database\":\"DOWN\""));
@@ -67,7 +70,7 @@ class MicroProfileHealthIT {
         return HttpClient.newHttpClient().send(HttpRequest.newBuilder(health).build(), BodyHandlers.ofString());
     }
 
-    /** Each procedure of an answer of that status, by its name and state. */
+    /** Asserts the response's status, and returns the name and state of each health check. */
     private static List<String> procedures(HttpResponse<String> answer, int status) {
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
         return checks(answer).stream()
@@ -75,7 +78,7 @@ class MicroProfileHealthIT {
                 .toList();
     }
 
-    /** What the readiness of the broker is made of. */
+    /** Returns the components of the broker's readiness check. */
     private static String parts(HttpResponse<String> answer) {
         return checks(answer).stream()
                 .filter(check -> check.getString("name").equals("reprise-ready"))

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Spec 2.1 against a running broker, over HTTP: a replay log is made, filled, filtered, browsed, trimmed and deleted. */
+/** Tests over HTTP that a replay log can be created, filled, filtered, browsed, trimmed and deleted. */
 @RunAsClient
 class ReplayLogConfigurationIT extends ManagementSuite {
     private static final String VPN = "msgVpns/logged";
@@ -27,7 +27,7 @@ class ReplayLogConfigurationIT extends ManagementSuite {
 
     private final List<Long> published = new ArrayList<>();
 
-    /** A VPN of its own: each has one log. */
+    /** Uses a separate VPN, because a VPN has only one replay log. */
     @BeforeEach
     void makeVpnWithLog() {
         ok(as("admin").json("PUT", "SEMP/v2/config/" + VPN, "{}"));

@@ -28,7 +28,10 @@ import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
 
-/** What depends on WildFly's host and listener: SEMP at the root, and the handlers that run before authentication. */
+/**
+ * Tests the features that depend on WildFly's host and listener: SEMP at the root, and the handlers that run before
+ * authentication.
+ */
 @ArquillianTest
 @ServerSetup(SharedBroker.class)
 @RunAsClient

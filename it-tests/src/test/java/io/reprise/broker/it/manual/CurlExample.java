@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A call of curl in a page of {@code docs/}, of which the options are known that the pages use.
+ * A curl command from a page of {@code docs/}. Only the options that the pages use are supported.
  *
- * @param user before the colon
- * @param headers names and values in turn
- * @param taken the field of the answer that later calls use; empty if none
+ * @param user the user name, without the password
+ * @param headers alternating names and values
+ * @param capturedField the response field that later commands use; empty if none
  * @param expected the excerpt of the response that the page shows; empty if none
  */
 record CurlExample(
@@ -59,7 +59,7 @@ record CurlExample(
         return word;
     }
 
-    /** The same, and a field of its answer is used by later ones. */
+    /** Returns a copy that captures a field of its response for later commands. */
     CurlExample taking(String field) {
         return new CurlExample(line, verb, address, user, headers, body, field, expected);
     }
@@ -68,12 +68,12 @@ record CurlExample(
         return new CurlExample(line, verb, address, user, headers, body, taken, excerpt);
     }
 
-    /** What stands in later calls for a field that is not known yet. */
+    /** Returns the placeholder that later commands use for a captured field. */
     static String placeOf(String field) {
         return "{" + field + "}";
     }
 
-    /** The address, with what earlier answers had. */
+    /** Returns the address, with placeholders replaced by the values captured from earlier responses. */
     String address(Map<String, String> known) {
         String whole = address;
         for (Map.Entry<String, String> field : known.entrySet()) {
@@ -86,7 +86,7 @@ record CurlExample(
         return verb.equals("POST") && address.contains("/SEMP/v2/config/");
     }
 
-    /** Whether it makes a consumer, which gets what is there. */
+    /** Returns whether the command creates a consumer. */
     boolean consumes() {
         return address.endsWith("/consumers");
     }

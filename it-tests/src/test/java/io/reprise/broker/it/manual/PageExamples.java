@@ -72,7 +72,7 @@ final class PageExamples {
         return calls;
     }
 
-    /** A line goes on behind a backslash, and as long as a quotation is open. */
+    /** Splits a block into commands. A command continues after a backslash, and while a single quote is open. */
     private static List<String> lines(String block) {
         List<String> lines = new ArrayList<>();
         String open = "";

@@ -184,7 +184,7 @@ class PageExamplesIT extends ManagementSuite {
         }
     }
 
-    /** The pages' application is a client. */
+    /** Maps the pages' user {@code app} to the test user {@code client}. */
     private static String user(CurlExample example) {
         return example.user().equals("app") ? "client" : example.user();
     }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A line of a shell example in words, as a shell sees them: quotes, backslashes, variables. No more of a shell's language is known. */
+/** Splits a line of a shell example into words. Only quotes, backslashes and variables are supported. */
 final class ShellWords {
     private final String line;
     private final Map<String, String> variables;

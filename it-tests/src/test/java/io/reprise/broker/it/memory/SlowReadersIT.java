@@ -40,8 +40,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * On each protocol, readers that have stopped ask for more than the server's heap. A healthy subscriber receives every message
- * meanwhile, and another VPN keeps storing.
+ * On each protocol, stalled readers request more data than the server's heap can hold. Meanwhile a healthy subscriber
+ * must receive every message, and another VPN must keep storing messages.
  */
 class SlowReadersIT {
     private static final Duration LONG = Duration.ofMinutes(2);
@@ -278,7 +278,7 @@ class SlowReadersIT {
         return reader;
     }
 
-    /** Sends a request on a socket of its own, which is read only as far as the test reads it. */
+    /** Sends a request on a new socket, and leaves reading the response to the test. */
     private Socket request(String method, String path, String body) throws IOException {
         Socket socket = closedLater(
                 new Socket(InetAddress.getLoopbackAddress(), server.httpUri().getPort()));

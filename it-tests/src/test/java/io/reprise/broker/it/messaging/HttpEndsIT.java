@@ -23,7 +23,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Consumers over HTTP whose VPN, broker or client goes away: nothing lost, each count exact, nothing left behind (spec 4.3, 5.2). */
+/**
+ * Tests HTTP consumers whose VPN, broker or client goes away. No message may be lost, delivery counts must be exact,
+ * and no resources may leak.
+ */
 @RunAsClient
 class HttpEndsIT extends ManagementSuite {
     private static final Duration LONG = Duration.ofSeconds(120);
@@ -133,7 +136,7 @@ class HttpEndsIT extends ManagementSuite {
         return Integer.parseInt(line.substring(line.indexOf(' ') + 1));
     }
 
-    /** The VPN is served, and nobody holds anything of it. */
+    /** Waits until the VPN is available, and the queue has no consumers and no messages in flight. */
     private static void awaitUnbound() {
         await().atMost(LONG).untilAsserted(() -> {
             Answer queue = as("monitor").get(MONITOR);
@@ -177,7 +180,7 @@ class HttpEndsIT extends ManagementSuite {
         return as("admin").json("POST", consumer + "/messages", "{'max':" + max + ",'wait':'" + patience + "'}");
     }
 
-    /** Body and delivery count of each message. */
+    /** Returns the body and delivery count of each message. */
     private static List<String> bodies(Answer answer) {
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         return answer.json().getJsonArray("messages").getValuesAs(JsonObject.class).stream()

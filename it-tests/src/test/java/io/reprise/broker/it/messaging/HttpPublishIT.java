@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Spec 5.2 and 1.5 over HTTP against a running broker: what is stored, what is refused, and that a refused message is nowhere. */
+/**
+ * Tests publishing over HTTP against a running broker: stored messages, rejections, and that a rejected message is not
+ * stored anywhere.
+ */
 @RunAsClient
 class HttpPublishIT extends ManagementSuite {
     private static final String INBOX = "rest/v1/default/QUEUE/inbox";
@@ -272,7 +275,7 @@ class HttpPublishIT extends ManagementSuite {
         assertThat(parameter.problem()).isEqualTo("400 invalid-parameter");
     }
 
-    /** The JDK's client sends no header with bytes beyond ASCII. */
+    /** Uses a raw socket, because the JDK's client cannot send non-ASCII headers. */
     private static String postRaw(String header) throws IOException {
         URI root = Api.root();
         String request = "POST /reprise/" + INBOX + " HTTP/1.1\r\nHost: " + root.getAuthority() + "\r\nAuthorization: "

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.junit.jupiter.api.Test;
 
-/** Receiving from queues over HTTP (spec 5.2), with the redelivery rules of any consumer when a client vanishes (spec 4.3). */
+/** Tests receiving from queues over HTTP, and that the usual redelivery rules apply when a client disappears. */
 @RunAsClient
 class HttpReceiveIT extends ManagementSuite {
     private static final Duration LONG = Duration.ofSeconds(60);
@@ -128,8 +128,9 @@ class HttpReceiveIT extends ManagementSuite {
     }
 
     /**
-     * Where TIBCO EMS counts what was prefetched: five messages sent ahead, a limit of four, a client that is killed four times while it
-     * has the first of them. That one is dead-lettered; the others were seen by nobody.
+     * Five messages are prefetched, the delivery limit is four, and the client is killed four times while it holds the
+     * first message. Only that message is dead-lettered, because the others were never presented. TIBCO EMS would count
+     * the prefetched messages too.
      */
     @Test
     void aClientKilledFourTimesCostsTheMessageItHadAndNoneOfThoseBehindIt() throws IOException {
@@ -206,7 +207,7 @@ class HttpReceiveIT extends ManagementSuite {
         }
     }
 
-    /** Body, delivery count and redelivered flag of each message. */
+    /** Returns the body, delivery count and redelivered flag of each message. */
     private static List<String> bodies(Answer answer) {
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         return answer.json().getJsonArray("messages").getValuesAs(JsonObject.class).stream()
@@ -219,7 +220,7 @@ class HttpReceiveIT extends ManagementSuite {
         return as("monitor").get(MONITOR + queue).data().getInt(name);
     }
 
-    /** One that others than its owner may consume from. */
+    /** Creates a queue from which users other than its owner may consume. */
     private static void createOpenQueue(String name, String... attributes) {
         createQueue(
                 name,

@@ -32,7 +32,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Spec 3.3 and 3.4 against a running broker: snapshots, history, live streams, recovery. Each test has a subject of its own. */
+/**
+ * Tests snapshots, history, live streams and recovery over HTTP against a running broker. Each test uses its own
+ * subject.
+ */
 @RunAsClient
 @Timeout(120)
 class LiveHttpIT extends ManagementSuite {
@@ -379,7 +382,7 @@ class LiveHttpIT extends ManagementSuite {
         }
     }
 
-    /** Texts such as {@code SNAPSHOT 142}. */
+    /** Returns the type and content of each message, for example {@code SNAPSHOT 142}. */
     private static List<String> consume(String subject, String parameters) {
         return contents(as("client").get("rest/consume?subject=" + subject + parameters));
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
-/** A client of {@code /rest/ws}. Frames are written with ' for quotation marks. */
+/** A client of {@code /rest/ws}. In the frames that it sends, single quotes stand for double quotes. */
 final class LiveSocket implements WebSocket.Listener, AutoCloseable {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
@@ -35,7 +35,7 @@ final class LiveSocket implements WebSocket.Listener, AutoCloseable {
         Objects.requireNonNull(socket).sendText(frame.replace('\'', '"'), true).join();
     }
 
-    /** The next frame but signs of life, waited for: the status, or the message's type and content. */
+    /** Waits for the next frame other than a keep-alive, and returns its status, or the message's type and content. */
     String next() throws InterruptedException {
         JsonObject frame = frames.take();
         while (frame.getString("status", "").equals("ALIVE")) {

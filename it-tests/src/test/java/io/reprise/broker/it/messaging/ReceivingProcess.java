@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A client over HTTP in a virtual machine of its own: receives one message, shows it, and holds it until it is killed. */
+/** An HTTP client in a separate JVM. It receives one message, prints it, and holds it until the process is killed. */
 final class ReceivingProcess implements AutoCloseable {
     private static final String HOLDS = "holds ";
     private static final Pattern CONSUMER = Pattern.compile("\"consumerId\":\"([^\"]+)\"");
@@ -28,10 +28,10 @@ final class ReceivingProcess implements AutoCloseable {
     }
 
     /**
-     * Starts one, and returns when it holds a message.
+     * Starts the process, and waits until it holds a message.
      *
-     * @param consumers the address of the endpoint's consumers
-     * @param options of its consumer, as JSON
+     * @param consumers the URI of the endpoint's consumers
+     * @param options the consumer's options, as JSON
      */
     static ReceivingProcess start(URI consumers, String authorization, String options) throws IOException {
         JavaProcess process = JavaProcess.start(
@@ -41,7 +41,7 @@ final class ReceivingProcess implements AutoCloseable {
         return new ReceivingProcess(process, process.awaitLine(HOLDS));
     }
 
-    /** Body, delivery count and redelivered flag of what it holds, e.g. {@code a 1 false}. */
+    /** Returns the body, delivery count and redelivered flag of the held message, for example {@code a 1 false}. */
     String held() {
         return held;
     }
@@ -51,11 +51,12 @@ final class ReceivingProcess implements AutoCloseable {
         process.close();
     }
 
-    /** Arguments: the consumers' address, the header Authorization, options. */
+    /** The arguments are the URI of the consumers, the {@code Authorization} header and the options. */
     public static void main(String[] args) throws IOException, InterruptedException {
         HttpClient http = HttpClient.newHttpClient();
         String received;
-        // On a slow machine the consumer's idle time-out can pass before its first receive. That costs no attempt.
+        // On a slow machine, the consumer's idle timeout can expire before its first receive. That does not count as an
+        // attempt.
         do {
             String made = post(http, args[0], args[1], args[2]);
             String consumer = args[0] + "/" + found(CONSUMER, made).group(1);
@@ -64,7 +65,7 @@ final class ReceivingProcess implements AutoCloseable {
         Matcher message = found(MESSAGE, received);
         System.out.println(HOLDS + message.group(3) + " " + message.group(1) + " " + message.group(2));
         System.out.flush();
-        // Until it is killed; its parent's end is the end of its input.
+        // Wait to be killed. Standard input ends if the parent process exits first.
         while (System.in.read() >= 0) {}
     }
 

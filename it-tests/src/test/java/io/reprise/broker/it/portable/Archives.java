@@ -21,7 +21,7 @@ import org.jboss.shrinkwrap.api.asset.EmptyAsset;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
-/** Packs the portable applications. */
+/** Builds the archives of the portable applications. */
 public final class Archives {
     private Archives() {}
 

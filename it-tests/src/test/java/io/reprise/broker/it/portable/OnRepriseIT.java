@@ -21,7 +21,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The run on a server that the shipped script and properties file set up, plus what only applies to Reprise. */
+/**
+ * Runs the portable applications on a server that the shipped script and properties file set up, and adds
+ * Reprise-specific tests.
+ */
 @Tag("system")
 @ArquillianTest
 @RunAsClient

@@ -56,7 +56,7 @@ abstract class PortableApplications {
     /** Called once, when the server first runs and before any application is deployed. */
     void serverStarted(ServerManagement management) {}
 
-    /** How many messages the broker under test has taken through the queue. */
+    /** Returns the number of messages that the broker under test has routed through the queue. */
     abstract long messageCount(String queue);
 
     @BeforeEach

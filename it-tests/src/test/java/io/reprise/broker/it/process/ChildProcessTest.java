@@ -83,7 +83,7 @@ class ChildProcessTest {
         assertThat(ProcessHandle.of(child.pid())).isEmpty();
     }
 
-    /** A shell that waits on a pipe nobody writes to, so that it needs no timer. */
+    /** Runs a shell script. Scripts wait by reading a pipe that is never written to, so they need no timer. */
     private ChildProcess shell(String script) throws IOException {
         Path file = Files.writeString(folder.resolve("script"), script);
         try {

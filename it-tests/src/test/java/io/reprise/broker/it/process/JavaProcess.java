@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A main class of the tests in a virtual machine of its own, to be killed or to end by itself, and what it says. One thread.
+ * Runs a test's main class in a separate JVM, and collects its output. Not thread-safe.
  *
- * <p>Whoever is to live until it is killed reads its input: that ends with this process.
+ * <p>A main class that should run until it is killed must block on standard input, which ends when this process exits.
  */
 public final class JavaProcess implements AutoCloseable {
     private final Process process;
@@ -34,7 +34,7 @@ public final class JavaProcess implements AutoCloseable {
         return Stream.of(System.getProperty("test.jit.args", "").split(" ", -1)).filter(option -> !option.isEmpty());
     }
 
-    /** Starts it on the tests' own class path. */
+    /** Starts the main class on the tests' class path. */
     public static JavaProcess start(List<String> options, Class<?> main, List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -51,10 +51,10 @@ public final class JavaProcess implements AutoCloseable {
     }
 
     /**
-     * Reads on until it says a line that begins so.
+     * Reads the output up to a line that starts with the prefix.
      *
-     * @return what follows in that line
-     * @throws AssertionError with all that it said, when it ends without
+     * @return the rest of that line
+     * @throws AssertionError with the whole output, if the process exits without such a line
      */
     public String awaitLine(String beginning) throws IOException {
         for (String line = output.readLine(); line != null; line = output.readLine()) {
@@ -67,13 +67,13 @@ public final class JavaProcess implements AutoCloseable {
         throw new AssertionError("It ended:\n" + String.join("\n", said));
     }
 
-    /** Reads on until it has ended by itself. */
+    /** Reads the remaining output, waits for the process to exit, and returns its status. */
     public int exitStatus() throws IOException, InterruptedException {
         output.lines().forEach(said::add);
         return process.waitFor();
     }
 
-    /** All that was read so far, a line each. */
+    /** Returns the lines read so far. */
     public List<String> said() {
         return said;
     }
@@ -82,7 +82,7 @@ public final class JavaProcess implements AutoCloseable {
         return process.toHandle();
     }
 
-    /** Kills it, as the operating system does: it says nothing to anybody. Returns when it is gone. */
+    /** Kills the process forcibly, and waits until it has exited. */
     @Override
     public void close() {
         process.destroyForcibly();

@@ -34,7 +34,10 @@ import org.jboss.dmr.ModelNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** REST delivery points on a real server: what a target must have got, and what becomes of what it refuses (spec 5.2, 4.3). */
+/**
+ * Tests REST delivery points on a real server: delivery to the target, and the handling of messages that the target
+ * rejects.
+ */
 @RunAsClient
 class HttpPushIT extends ManagementSuite {
     private static final Duration LONG = Duration.ofSeconds(60);
@@ -118,7 +121,10 @@ class HttpPushIT extends ManagementSuite {
         as("admin").delete(CONFIG + "restDeliveryPoints/refusing");
     }
 
-    /** Neither whoever looks at everything nor whoever reads the log finds it, also where it was refused. */
+    /**
+     * The secret must appear in no response for any role and in no log, even after a request that contained it was
+     * rejected.
+     */
     @Test
     void whatATargetIsGivenToKnowUsByIsInNoAnswerAndInNoLog() throws IOException {
         createQueue("secret", "'accessType':'exclusive'");
@@ -274,7 +280,7 @@ class HttpPushIT extends ManagementSuite {
                 .getBoolean("up");
     }
 
-    /** A delivery point called like its queue. */
+    /** Creates a delivery point with the same name as its queue. */
     private static void point(String queue, int port) {
         String points = CONFIG + "restDeliveryPoints/";
         put(points + queue, "{}");

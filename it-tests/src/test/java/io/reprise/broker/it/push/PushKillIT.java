@@ -21,7 +21,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The server is killed while messages are being posted: none is lost, and each attempt is counted once (spec 4.3, 5.2). */
+/**
+ * Kills the server while it posts messages to a webhook. No message may be lost, and each attempt must be counted once.
+ */
 @Tag("system")
 class PushKillIT {
     private static final String CONFIG = "SEMP/v2/config/msgVpns/default/";
@@ -78,7 +80,7 @@ class PushKillIT {
         for (int kill = 1; kill <= 2; kill++) {
             int posted = 2 * kill;
             await("two to be posted").atMost(OwnServer.LONG).until(() -> seen.size() == posted);
-            send("waits " + kill); // the log says by now that they were presented
+            send("waits " + kill); // Storing this message also records the two deliveries.
             own.server().kill();
             letGo();
             own.server().start();
@@ -97,7 +99,7 @@ class PushKillIT {
                 .isZero();
     }
 
-    /** Whoever waits is answered, whether anybody hears it or not; the next wait again. */
+    /** Releases the waiting requests. Later requests wait again only if the server is currently down. */
     private void letGo() {
         CountDownLatch before = answers;
         answers = new CountDownLatch(own.server().isRunning() ? 0 : 1);

@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** A WebHook in a virtual machine of its own, to be killed: writes what it is given into a file, and only then answers 200. */
+/**
+ * A webhook target in a separate JVM, which tests kill. It writes each request to a file before it responds with 200.
+ */
 final class TargetProcess implements AutoCloseable {
     private static final String LISTENS = "listens";
 
@@ -22,7 +24,7 @@ final class TargetProcess implements AutoCloseable {
         this.process = process;
     }
 
-    /** Starts one, and returns when it listens. */
+    /** Starts the process, and waits until it is listening. */
     static TargetProcess start(int port, Path taken) throws IOException {
         JavaProcess process = JavaProcess.start(
                 List.of("-Xmx64m", "-XX:TieredStopAtLevel=1"),
@@ -32,7 +34,7 @@ final class TargetProcess implements AutoCloseable {
         return new TargetProcess(process);
     }
 
-    /** What targets have taken, a line each: body and delivery count. */
+    /** Returns one line per received request, with its body and delivery count. */
     static List<String> lines(Path taken) {
         try {
             return Files.exists(taken) ? Files.readAllLines(taken) : List.of();

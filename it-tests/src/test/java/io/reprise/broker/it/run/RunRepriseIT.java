@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The run as a user starts it: a process of its own, its output, its exit status. */
+/** Runs the demonstration as a user does, in a separate process, and checks its output and exit status. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("system")
 class RunRepriseIT {
@@ -178,7 +178,7 @@ class RunRepriseIT {
                 .containsExactly("Reprise can't run: -Drun.db.port=x: it must be a number from 0 to 65535");
     }
 
-    /** Whether it can't be interrupted, as whatever a shell has put into the background: Ctrl-C reaches nobody there. */
+    /** Returns whether the process ignores SIGINT, as it does when a shell has started the tests in the background. */
     private static boolean ignoresInterrupts(JavaProcess run) throws IOException {
         String mask = Files.readAllLines(
                         Path.of("/proc", Long.toString(run.handle().pid()), "status"))
@@ -190,7 +190,7 @@ class RunRepriseIT {
         return (Long.parseUnsignedLong(mask, 16) & 1L << SIGINT - 1) != 0;
     }
 
-    /** One run in its process; free ports unless an option says otherwise. */
+    /** Starts the demonstration in a new process. It uses free ports unless an option sets them. */
     static JavaProcess start(Path data, String... options) throws IOException {
         List<String> all = new ArrayList<>(List.of(
                 "-Xmx256m",

@@ -28,8 +28,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Eight publishers at full speed on 50 topics; replays of the whole log start, are cancelled and start again on three queues all the while, whose
- * beans roll back at random. After its last start each queue gives each matching message once, in the log's order [spec 2.4].
+ * Tests the transition from replayed to live messages under load. Eight publishers send to 50 topics at full speed.
+ * Meanwhile, replays of the whole log are started and cancelled on three queues, whose beans roll back at random. After
+ * its last replay starts, each queue must deliver each matching message once, in log order.
  */
 @ArquillianTest
 @RunAsClient
@@ -40,7 +41,7 @@ class ReplaySeamIT {
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final RepriseClient client = SharedBroker.client();
 
-    /** A queue, and which topics it attracts. */
+    /** A queue, and the topics that its subscription matches. */
     private enum Queue {
         ALL("seam.all", "seam/>") {
             @Override
@@ -101,8 +102,7 @@ class ReplaySeamIT {
                 () -> call("POST", "seam?publishers=" + PUBLISHERS + "&messages=" + messages + "&seed=" + seed));
         int starts = 0;
         int cancels = 0;
-        // Until the publishers are done, and then some; the last start of each is amid what the others publish, or
-        // after it.
+        // Continue until the publishers have finished and enough replays have started.
         while (!publishing.isDone() || starts < Campaign.seamStarts()) {
             Queue queue = Queue.values()[random.nextInt(Queue.values().length)];
             long seen = client.statistic(queue.queueName, "replayedTxMsgCount");
@@ -137,7 +137,7 @@ class ReplaySeamIT {
                         + " deliveries; after its last start each of 3 queues gave each message once, in order");
     }
 
-    /** So many more were replayed, or the replay is over, or has nothing to give. */
+    /** Waits until the replay has reached the given count, has ended, or has no more messages to queue. */
     private static void awaitSome(Queue queue, long wanted) {
         Awaitility.await("some of the replay of " + queue)
                 .atMost(PATIENCE)
@@ -152,7 +152,7 @@ class ReplaySeamIT {
         return state.equals("initializing") || state.equals("active") || state.equals("pending-complete");
     }
 
-    /** False if it was complete just before. */
+    /** Cancels the replay. Returns false if it had just completed. */
     private static boolean cancel(Queue queue) {
         try {
             client.cancelReplay(queue.queueName);
@@ -175,7 +175,7 @@ class ReplaySeamIT {
         }
     }
 
-    /** How many deliveries there were. */
+    /** Checks the deliveries of the queue's last replay, and returns the number of all its deliveries. */
     private static long check(Queue queue, int messages, long seed) {
         List<Line> all = call("GET", "seam?bean=" + queue.queueName)
                 .lines()
@@ -205,7 +205,7 @@ class ReplaySeamIT {
         return all.size();
     }
 
-    /** From the last first delivery of the log's first message on. */
+    /** Returns the deliveries of the last replay. It begins at the latest first attempt of the oldest message. */
     private static List<Line> lastPass(List<Line> all) {
         String first = all.stream().map(Line::id).min(String::compareTo).orElseThrow();
         int from = all.size() - 1;

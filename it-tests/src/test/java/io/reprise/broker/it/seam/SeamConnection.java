@@ -14,14 +14,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** A live subscriber's connection to one filter, whichever way. One thread reads. */
+/** A live subscriber's connection for one filter, over server-sent events or a WebSocket. One thread reads it. */
 interface SeamConnection extends AutoCloseable {
     /**
-     * What comes.
+     * A status or message received on the connection.
      *
-     * @param status its name; empty for a message
+     * @param status the status name; empty for a message
      * @param message the message; an empty object for a status
-     * @param position where to go on after it; empty if it has none
+     * @param position the position from which to resume after this event; empty if it has none
      */
     record Said(String status, JsonObject message, String position) {
         static final Said END = new Said("END", JsonObject.EMPTY_JSON_OBJECT, "");
@@ -32,7 +32,11 @@ interface SeamConnection extends AutoCloseable {
     @Override
     void close();
 
-    /** @param position where to go on; empty to begin anew */
+    /**
+     * Connects with server-sent events.
+     *
+     * @param position the position from which to resume; empty to start a new subscription
+     */
     static SeamConnection events(URI root, String authorization, String filter, String position) {
         URI address = root.resolve("subscribe?subject=" + URLEncoder.encode(filter, StandardCharsets.UTF_8));
         LiveStream stream = position.isEmpty()
@@ -56,12 +60,12 @@ interface SeamConnection extends AutoCloseable {
         };
     }
 
-    /** The same by a WebSocket. */
+    /** Like {@link #events}, but connects with a WebSocket. */
     static SeamConnection socket(URI root, String authorization, String filter, String position) {
         return Socket.open(root, authorization, filter, position);
     }
 
-    /** What a WebSocket says, in order. */
+    /** Queues the frames of a WebSocket in order. */
     final class Socket implements SeamConnection, WebSocket.Listener {
         private static final HttpClient HTTP = HttpClient.newHttpClient();
 

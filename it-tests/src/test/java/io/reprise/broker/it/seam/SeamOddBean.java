@@ -7,7 +7,7 @@ import jakarta.ejb.MessageDrivenContext;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/** One session, so that it sees an order. */
+/** Uses one session, so that the order of deliveries is defined. */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),

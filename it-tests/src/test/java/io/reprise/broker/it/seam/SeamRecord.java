@@ -10,13 +10,16 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Every delivery that a bean had, in order; of each whether it is to be rolled back. In the server. */
+/** Records each bean's deliveries in order, and decides which of them are rolled back. Runs in the server. */
 public final class SeamRecord {
     private static final Map<String, Queue<String>> LINES = new ConcurrentHashMap<>();
 
     private SeamRecord() {}
 
-    /** Notes {@code <id> <publisher>:<number> <count> <rolled back>}; whether its transaction is to be rolled back: one of eight is, at most twice. */
+    /**
+     * Records {@code <id> <publisher>:<number> <count> <rolled back>}, and returns whether the transaction must roll
+     * back. One delivery in eight does, at most twice per message.
+     */
     static boolean note(String bean, Message message) {
         try {
             String id = message.getStringProperty("JMS_Reprise_ReplicationGroupMsgId");

@@ -17,8 +17,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 
 /**
- * {@code POST /seam?publishers=…&messages=…&seed=…}: so many publishers send so many messages each, one by one, as fast as they can, to topics that
- * follow from the seed; answers when all are stored. {@code GET /seam?bean=…}: what a bean saw.
+ * {@code POST /seam?publishers=n&messages=m&seed=…} runs n publishers that each send m single messages at full speed,
+ * to topics derived from the seed. It responds when all are stored. {@code GET /seam?bean=…} returns a bean's
+ * deliveries.
  */
 @WebServlet("/seam")
 public class SeamServlet extends HttpServlet {
@@ -30,7 +31,7 @@ public class SeamServlet extends HttpServlet {
     @Resource
     private transient ManagedExecutorService threads;
 
-    /** The topics of a publisher's messages, in their order. */
+    /** Returns the topics of a publisher's messages, in send order. */
     static int[] topics(int publisher, int messages, long seed) {
         return new Random(seed + publisher)
                 .ints(messages, 0, ReplaySeamIT.TOPICS)

@@ -5,8 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What a live subscriber may get [spec 3.1, 3.2]: of each subject a snapshot or what it missed, then every later guaranteed message once, in order,
- * never one that is older than what it had; of direct ones losses are indicated. One thread.
+ * Checks the events of a live subscriber (see docs/snapshots.md). For each subject, it must receive a snapshot or the
+ * messages that it missed, then every later guaranteed message once and in order. It must never receive an older
+ * message, and losses of direct messages must be reported. Not thread-safe.
  */
 final class StreamCheck {
     private final String who;
@@ -19,13 +20,15 @@ final class StreamCheck {
     /** Reported discards that no gap has used up yet. The broker reports them per stream, not per subject. */
     private long discards;
 
-    /** How far it is on a subject. */
+    /** The subscriber's progress on one subject. */
     private static final class State {
         private long epoch;
         private long seq;
         /** The publisher's number of the last message. */
         private int number;
-        /** Whether nothing that was published since the last one was before its time. */
+        /**
+         * Whether the subscriber has been receiving updates since the last message, so that any gap must be reported.
+         */
         private boolean isContinuous;
     }
 
@@ -33,7 +36,7 @@ final class StreamCheck {
         this.who = who;
     }
 
-    /** It connects again: with what it has, or anew. */
+    /** Records a new connection, which either recovers from the last position or starts afresh. */
     void connects(boolean toRecover) {
         recovers = toRecover;
         discards = 0;
@@ -44,7 +47,6 @@ final class StreamCheck {
         }
     }
 
-    /** A status. */
     void says(String status) {
         if (status.equals("DATA_SYNC") || status.equals("DATA_RESYNC")) {
             require(recovers, "unasked " + status);
@@ -109,7 +111,7 @@ final class StreamCheck {
         state.seq = seq;
     }
 
-    /** The last guaranteed message of a subject it knows of; 0 if none. */
+    /** Returns the {@code seq} of the subject's last known guaranteed message, or 0 if there is none. */
     long seq(String subject) {
         State state = subjects.get(subject);
         return state == null ? 0 : state.seq;

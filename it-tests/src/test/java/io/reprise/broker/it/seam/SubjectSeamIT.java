@@ -38,8 +38,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * One publisher at full speed for each of eight subjects, of guaranteed messages, of direct ones, or of both by chance; 200 subscribers, by
- * server-sent events and by WebSocket, that come, go and return at random [spec 3.1, 3.4]. Each stream is what {@link StreamCheck} allows.
+ * Tests the transition from snapshots and recovery to live messages under load. Each of eight subjects has a publisher
+ * that sends guaranteed messages, direct ones or a random mix at full speed. 200 subscribers connect, disconnect and
+ * reconnect at random, with server-sent events or WebSockets. {@link StreamCheck} verifies every stream.
  */
 @ArquillianTest
 @RunAsClient
@@ -157,7 +158,7 @@ class SubjectSeamIT {
         return check;
     }
 
-    /** Reads some; where it is then. What it has read after its last position is forgotten. */
+    /** Reads a random number of events, and returns the last position received. */
     private String read(SeamConnection connection, StreamCheck check, Random random) throws InterruptedException {
         int events = 1 + random.nextInt(300);
         String position = "";
@@ -168,8 +169,7 @@ class SubjectSeamIT {
             }
             take(said, check);
             position = said.position().isEmpty() ? position : said.position();
-            // Asked when it is somewhere: nothing need follow that would have it asked again, unless the end is still
-            // to come.
+            // After publishing has ended, no further event may arrive, so stop as soon as there is a position.
             if (published.get() && !position.isEmpty()) {
                 return position;
             }
@@ -177,7 +177,7 @@ class SubjectSeamIT {
         return position;
     }
 
-    /** To the newest guaranteed message of each of its subjects. */
+    /** Reads up to the newest guaranteed message of each subscribed subject. */
     private String readToTheEnd(SeamConnection connection, StreamCheck check, String filter)
             throws InterruptedException {
         boolean isLive = false;
@@ -190,13 +190,15 @@ class SubjectSeamIT {
         return "";
     }
 
-    /** Whether it has the last guaranteed message of each subject that it knows. */
+    /** Returns whether the subscriber has the last guaranteed message of each subject that it has seen. */
     private boolean isAtTheEnd(StreamCheck check) {
         return lastSeqs.join().entrySet().stream()
                 .allMatch(last -> check.seq(last.getKey()) == 0 || check.seq(last.getKey()) == last.getValue());
     }
 
-    /** Wakes who still reads, and says where each subject ends. */
+    /**
+     * Publishes a final message on each subject to wake blocked readers, and records each subject's last {@code seq}.
+     */
     private void endSubjects() throws Exception {
         Map<String, Long> seqs = new HashMap<>();
         for (String subject : SUBJECTS) {

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.security.Principal;
 import java.util.Objects;
 
-/** Greets whoever has the role {@code reprise-admin}. */
+/** Greets users who have the role {@code reprise-admin}. */
 @WebServlet("/hello")
 @ServletSecurity(@HttpConstraint(rolesAllowed = "reprise-admin"))
 public class HelloServlet extends HttpServlet {

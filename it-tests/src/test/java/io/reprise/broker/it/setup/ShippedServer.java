@@ -72,7 +72,7 @@ public final class ShippedServer implements AutoCloseable {
         return new ShippedServer(javaHome);
     }
 
-    /** The configuration that is used, line by line without indents. */
+    /** Returns the lines of the active configuration file, without indentation. */
     List<String> configuration() throws IOException {
         return configuration("standalone-full.xml");
     }
@@ -119,7 +119,7 @@ public final class ShippedServer implements AutoCloseable {
         }
     }
 
-    /** Runs one of its programs in a folder and returns what it printed and how it ended. */
+    /** Runs one of the server's programs in a folder, and returns its exit status and output. */
     Ended run(Path folder, String program, String... arguments) {
         List<String> command =
                 new ArrayList<>(List.of(HOME.resolve("bin").resolve(program).toString()));

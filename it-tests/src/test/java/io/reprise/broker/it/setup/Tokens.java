@@ -8,7 +8,7 @@ import java.security.Signature;
 import java.time.Instant;
 import java.util.Base64;
 
-/** Makes JSON Web Tokens, as a server for logins does. */
+/** Issues JSON Web Tokens, as an identity provider does. */
 final class Tokens {
     static final String ISSUER = "https://login.example.com";
     static final String AUDIENCE = "reprise";
@@ -31,13 +31,13 @@ final class Tokens {
         }
     }
 
-    /** In one line, as reprise.properties wants it. */
+    /** Returns the key in PEM format on one line, as reprise.properties requires. */
     String publicKey() {
         return "-----BEGIN PUBLIC KEY-----"
                 + Base64.getEncoder().encodeToString(keys.getPublic().getEncoded()) + "-----END PUBLIC KEY-----";
     }
 
-    /** Good for an hour. */
+    /** Returns a token that is valid for one hour. */
     String token(String user, String role) throws GeneralSecurityException {
         long end = Instant.now().plusSeconds(3_600).getEpochSecond();
         String content = part("{\"alg\":\"RS256\",\"typ\":\"JWT\"}") + "."

@@ -4,7 +4,10 @@ import io.reprise.broker.it.server.ServerManagement;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
 
-/** Destinations in the server's JNDI, as an administrator defines them for all applications, before the broker is deployed. */
+/**
+ * Binds destinations in the server's JNDI for all applications, as an administrator does, before the broker is
+ * deployed.
+ */
 final class AdministeredObjects {
     private static final String[] ADAPTER = {"subsystem", "resource-adapters", "resource-adapter", "reprise"};
 

@@ -42,7 +42,7 @@ abstract class AmqpSuite {
         return consumer.receiveBody(String.class, WAIT.toMillis());
     }
 
-    /** Completes with the message with which the connection fails. */
+    /** Returns a future that completes with the error message when the connection fails. */
     static CompletableFuture<String> failureOf(JMSContext context) {
         CompletableFuture<String> failure = new CompletableFuture<>();
         context.setExceptionListener(cause -> failure.complete(cause.getMessage()));

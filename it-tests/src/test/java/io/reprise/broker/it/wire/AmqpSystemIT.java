@@ -35,7 +35,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** rhea, killed client processes, Elytron's TLS and a suspended server. Needs Node.js and npm. */
+/**
+ * Tests AMQP with the rhea client, killed client processes, Elytron's TLS and a suspended server. Needs Node.js and
+ * npm.
+ */
 @RunAsClient
 @Tag("system")
 class AmqpSystemIT extends AmqpSuite {

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Kills a broker process while QoS 2 exchanges stand at every step, and while others run at full speed. */
+/** Kills a broker process while QoS 2 exchanges are paused at every step, and while others run at full speed. */
 @Tag("system")
 class MqttCrashTest {
     private static final int KILLS = 2;

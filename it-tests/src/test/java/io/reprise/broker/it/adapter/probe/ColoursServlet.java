@@ -14,7 +14,10 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Collections;
 
-/** Sends a bean with a selector what it wants and what it doesn't, and browses what it doesn't want. */
+/**
+ * Sends matching and non-matching messages to {@link SelectiveBean}, then browses the messages that its selector
+ * excludes.
+ */
 @WebServlet("/colours")
 public class ColoursServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;

@@ -7,7 +7,7 @@ import jakarta.ejb.TransactionManagementType;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/** No transaction of the container: Dups-ok-acknowledge. */
+/** A bean that uses Dups-ok-acknowledge instead of a container-managed transaction. */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),

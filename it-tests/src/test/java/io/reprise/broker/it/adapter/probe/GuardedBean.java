@@ -5,7 +5,7 @@ import jakarta.ejb.MessageDriven;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/** Consumes as a user of its own from a queue that only its owner may use. */
+/** Logs in with its own credentials and consumes from a queue that only its owner may use. */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),

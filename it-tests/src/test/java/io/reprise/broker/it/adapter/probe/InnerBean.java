@@ -8,7 +8,7 @@ import jakarta.jms.MessageListener;
 import jakarta.jms.TextMessage;
 import java.util.logging.Logger;
 
-/** A bean within the broker's own EAR; it has no servlet, so it tells the log. */
+/** A bean inside the broker's own EAR. It has no servlet, so it writes the received messages to the server log. */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),

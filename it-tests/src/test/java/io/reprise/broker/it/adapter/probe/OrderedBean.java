@@ -6,7 +6,7 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import org.jboss.ejb3.annotation.ResourceAdapter;
 
-/** One session, and the adapter named by WildFly's annotation. */
+/** A bean with one session that selects the adapter with WildFly's {@code @ResourceAdapter} annotation. */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "javax.jms.Queue"),

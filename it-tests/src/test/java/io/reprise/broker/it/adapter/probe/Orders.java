@@ -9,8 +9,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What a message tells its bean to do: its text is a name, then orders, e.g. {@code a throw=1 gate=g}. {@code throw=n} and {@code
- * rollback=n}: at the first n attempts; {@code gate=g}: waits at gate g; {@code call=p}: calls the test's process at port p.
+ * The instructions that a test message carries for its bean. The text is a name followed by instructions, for example
+ * {@code a throw=1 gate=g}.
+ * <ul>
+ *   <li>{@code throw=n} and {@code rollback=n} apply to the first n delivery attempts.
+ *   <li>{@code gate=g} waits until the test opens gate g.
+ *   <li>{@code call=p} calls the test process on port p.
+ * </ul>
  */
 public final class Orders {
     private final String name;
@@ -25,7 +30,10 @@ public final class Orders {
         this.orders = orders;
     }
 
-    /** Reads the orders and notes that the bean saw the message: {@code <bean> <name> #<count>}, and {@code again} if redelivered. */
+    /**
+     * Parses the instructions and records the delivery as {@code <bean> <name> #<count>}, followed by {@code again} if
+     * the message is redelivered.
+     */
     public static Orders seenBy(String bean, Message message) {
         try {
             String[] words = ((TextMessage) message).getText().split(" ", -1);
@@ -46,7 +54,7 @@ public final class Orders {
         return name;
     }
 
-    /** Does as the test's process says, if it has to call it; waits at its gate, if it has one; throws, if it is told to. */
+    /** Executes the {@code call}, {@code gate} and {@code throw} instructions, in that order. */
     public void carryOut() {
         String port = orders.get("call");
         if (port != null) {
@@ -61,7 +69,7 @@ public final class Orders {
         }
     }
 
-    /** Whether the order applies to this attempt. */
+    /** Returns whether the instruction applies to this delivery attempt. */
     public boolean applies(String order) {
         return count <= Integer.parseInt(orders.getOrDefault(order, "0"));
     }

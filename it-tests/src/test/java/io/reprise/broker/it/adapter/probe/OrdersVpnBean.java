@@ -6,7 +6,10 @@ import jakarta.ejb.MessageDriven;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/** Receives in VPN {@code orders}, writes to a database and sends on in another VPN: {@code send=n xa=n}, whole or not at all. */
+/**
+ * Receives in VPN {@code orders}. In the same transaction, {@code xa=n} writes to a database and {@code send=n} sends
+ * to another VPN.
+ */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),

@@ -6,7 +6,10 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
-/** {@code GET /seen}: the lines; {@code DELETE /seen}: forgets them; {@code POST /seen?gate=g}: opens a gate. */
+/**
+ * {@code GET /seen} returns the recorded lines, {@code DELETE /seen} clears them, and {@code POST /seen?gate=g} opens a
+ * gate.
+ */
 @WebServlet("/seen")
 public class ProbeServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;

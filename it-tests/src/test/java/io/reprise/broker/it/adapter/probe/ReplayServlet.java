@@ -15,8 +15,13 @@ import java.io.IOException;
 import java.util.StringJoiner;
 
 /**
- * {@code POST /replay?topic=…&text=…}: publishes them. {@code GET /replay?queue=…&count=n}: receives so many, then answers their names
- * and whether another comes at once. {@code GET /replay?browse=…} and {@code ?send=…} try that. What is refused is the answer.
+ * Sends and receives for the replay tests. If the broker rejects a call, the response is the error message.
+ * <ul>
+ *   <li>{@code POST /replay?topic=…&text=…} publishes the texts.
+ *   <li>{@code GET /replay?queue=…&count=n} receives n messages, tries one more receive without waiting, and returns
+ *       the names.
+ *   <li>{@code GET /replay?browse=…} and {@code ?send=…} try to browse or send to the queue.
+ * </ul>
  */
 @WebServlet("/replay")
 public class ReplayServlet extends HttpServlet {

@@ -15,8 +15,8 @@ import java.sql.SQLException;
 import javax.sql.DataSource;
 
 /**
- * Knows nothing of replays; tells what each message is like, and with {@code send=1} and {@code xa=1} sends its name on and writes it
- * to a database in the same transaction.
+ * A bean that is unaware of replays. It records each message's headers. In the same transaction, {@code send=1}
+ * forwards the message's name and {@code xa=1} writes it to a database.
  */
 @MessageDriven(
         activationConfig = {
@@ -46,7 +46,7 @@ public class ReplayedBean implements MessageListener {
         orders.carryOut();
     }
 
-    /** All that a replayed copy has in common with what was published. */
+    /** Describes the headers and properties that a replayed copy must share with the original message. */
     static String likeness(String name, Message message) {
         try {
             return String.join(

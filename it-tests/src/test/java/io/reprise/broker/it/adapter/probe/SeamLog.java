@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Checks a live bean's streams as they come: nothing missing, nothing twice, nothing older. Thread-safe. */
+/** Checks a live bean's messages as they arrive, for gaps, duplicates and reordering. Thread-safe. */
 public final class SeamLog {
     private static final Map<String, Stream> STREAMS = new TreeMap<>();
 
@@ -38,12 +38,17 @@ public final class SeamLog {
         }
     }
 
-    /** @param gapless whether a number may follow only the one before it */
+    /**
+     * @param gapless whether each number must be exactly one more than the previous number
+     */
     static synchronized void note(String subject, String type, long number, boolean gapless) {
         STREAMS.computeIfAbsent(subject, none -> new Stream()).note(type, number, gapless);
     }
 
-    /** A line for each subject: it, its last number, snapshots, recovered, updates, faults. */
+    /**
+     * Returns one line per subject: its name, the last number, the counts of snapshots, recovered messages and updates,
+     * and the faults.
+     */
     static synchronized String report() {
         StringBuilder report = new StringBuilder();
         STREAMS.forEach((subject, stream) ->

@@ -13,7 +13,10 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
-/** {@code GET /seam}: what the beans found; {@code POST /seam?count=n}: publishes n messages on a guaranteed and a direct subject. */
+/**
+ * {@code GET /seam} returns the report of {@link LiveSequenceChecker}. {@code POST /seam?count=n} publishes n messages
+ * each on a guaranteed and a direct subject.
+ */
 @WebServlet("/seam")
 public class SeamServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
@@ -27,7 +30,7 @@ public class SeamServlet extends HttpServlet {
         response.getWriter().print(SeamLog.report());
     }
 
-    /** As fast as it can, one after another. */
+    /** Publishes the messages sequentially, without pauses. */
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException {
         int count = Integer.parseInt(request.getParameter("count"));

@@ -7,7 +7,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** What the beans of one deployment saw, and gates they wait at. In a class loader of its own with each deployment. */
+/**
+ * Holds the lines that the beans of one deployment record, and the gates at which they wait. Each deployment has its
+ * own copy of this static state, because it has its own class loader.
+ */
 public final class Seen {
     private static final List<String> LINES = new CopyOnWriteArrayList<>();
     private static final Map<String, CountDownLatch> GATES = new ConcurrentHashMap<>();
@@ -26,7 +29,7 @@ public final class Seen {
         LINES.clear();
     }
 
-    /** Waits until somebody opens the gate; false if that takes more than a minute. */
+    /** Waits until the test opens the gate. Returns false after one minute or on interruption. */
     public static boolean awaitGate(String name) {
         try {
             return gate(name).await(1, TimeUnit.MINUTES);

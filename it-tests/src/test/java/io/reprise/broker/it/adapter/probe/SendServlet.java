@@ -10,7 +10,10 @@ import jakarta.servlet.http.HttpServletResponse;
 import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 
-/** {@code POST /send?queue=…&text=…&text=…}: sends them in one transaction, to be preserved when they can't be delivered. */
+/**
+ * {@code POST /send?queue=…&text=…&text=…} sends the texts in one transaction. The messages are marked to be preserved
+ * if they cannot be delivered.
+ */
 @WebServlet("/send")
 public class SendServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;

@@ -10,7 +10,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
-/** Writes to a database and sends on, in whatever transaction it is called. */
+/** Writes to databases and sends messages in the caller's transaction. */
 @Stateless
 public class Shop {
     @Resource(lookup = "java:/jms/RepriseConnectionFactory")

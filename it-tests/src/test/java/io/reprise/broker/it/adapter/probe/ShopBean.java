@@ -8,7 +8,10 @@ import jakarta.ejb.MessageDrivenContext;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/** Receives, writes to databases and sends on as it is told: {@code send=n xa=n last=n}, whole or not at all. */
+/**
+ * Follows a message's instructions in one transaction: {@code send=n} sends a message, {@code xa=n} writes to an XA
+ * datasource, and {@code last=n} writes to a non-XA (last resource) datasource.
+ */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),

@@ -11,7 +11,7 @@ import jakarta.jms.TextMessage;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** {@code GET /topics?do=…}: what an application does with topics and temporary destinations; answers what came of it. */
+/** {@code GET /topics?do=…} runs a scenario with topics or temporary destinations, and returns its result. */
 @WebServlet("/topics")
 public class TopicsServlet extends AskedServlet {
     private static final long serialVersionUID = 1L;
@@ -58,7 +58,7 @@ public class TopicsServlet extends AskedServlet {
         }
     }
 
-    /** The first message that comes to a live consumer. */
+    /** Returns the type and text of the first message that a live consumer receives. */
     private String live(HttpServletRequest request) throws JMSException {
         try (JMSContext context = factory.createContext()) {
             JMSConsumer consumer = context.createConsumer(context.createTopic(request.getParameter("topic")));
@@ -82,7 +82,10 @@ public class TopicsServlet extends AskedServlet {
         }
     }
 
-    /** Leaves a temporary queue behind in a connection that goes back to the pool; its name. */
+    /**
+     * Creates a temporary queue, returns the connection to the pool without deleting the queue, and returns the queue's
+     * name.
+     */
     private String left() throws JMSException {
         try (JMSContext context = factory.createContext()) {
             return context.createTemporaryQueue().getQueueName();

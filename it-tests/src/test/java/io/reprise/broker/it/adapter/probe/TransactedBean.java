@@ -7,7 +7,10 @@ import jakarta.ejb.MessageDrivenContext;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/** Container-managed transaction, several sessions, the server's default adapter: an MDB that knows of no broker. */
+/**
+ * A portable bean with container-managed transactions and several sessions. It uses the server's default resource
+ * adapter.
+ */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),

@@ -5,7 +5,7 @@ import jakarta.ejb.MessageDriven;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/** One session; how much is sent ahead to it, and how often, is its queue's affair. */
+/** A bean with one session. Its prefetch and delivery limit come from the queue's settings. */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),

@@ -1,2 +1,5 @@
-/** What tests deploy: beans whose behaviour is written in the messages they get, and a servlet that tells what they saw. */
+/**
+ * The applications that integration tests deploy: beans that follow the instructions in their messages, and servlets
+ * that report what the beans received.
+ */
 package io.reprise.broker.it.adapter.probe;

@@ -7,7 +7,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/** Consumes what {@link OwnFactoryServlet} sends. */
+/** Consumes the messages that {@link OwnFactoryServlet} sends. */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destinationLookup", propertyValue = "java:/queue/parcels"),

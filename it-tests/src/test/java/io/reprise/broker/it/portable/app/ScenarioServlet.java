@@ -7,7 +7,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.PrintWriter;
 
-/** POST runs a scenario with the parameter {@code text}; GET lists what the application has received. */
+/** POST runs a scenario with the parameter {@code text}. GET lists the texts that the application has received. */
 public abstract class ScenarioServlet extends HttpServlet {
     static final long RECEIVE_TIMEOUT_MILLIS = 30_000;
     private static final long serialVersionUID = 1L;
